@@ -33,8 +33,7 @@ describe('a chain of sigmoid units', () => {
 
   it('may multiply it by more than an eighth', async () => {
     const falseBound: Bound = (depth, { largestWeight }) => (largestWeight / 8) ** depth;
-    const { failed } = await fc.check(staysBelow(falseBound));
-    expect(failed).toBe(true);
+    await expect(async () => await fc.assert(staysBelow(falseBound))).rejects.toThrow('Property failed');
   });
 });
 

@@ -8,7 +8,7 @@ import { type Entry, TestRunner } from '../../model/simulation/testRunner.js';
 import { hash } from '../../numerics/random.js';
 import { type ClaimResult, FLOAT_DIGITS, type Violation } from './claimResult.js';
 import { PRECISE_DIGITS, repeatRandomRun } from './confirm.js';
-import { testHypotheses } from './hypothesisGate.js';
+import { doubtfulAssumptionOn, testHypotheses } from './hypothesisGate.js';
 import { isSimilarExcess, perturbedRunners } from './jitter.js';
 import { type Cell, createCells, isSimultaneous, MAX_ADVERSE_RUNS, sampleUpTo } from './sampleCells.js';
 import { hasKnownSign } from './sampledRange.js';
@@ -43,7 +43,8 @@ export function confirmViolation(
   const objection = testHypotheses(runner, violation.record);
   if (!objection) return { verdict: 'violated', violation };
   const reason = 'the bound is exceeded on a test case that may violate a hypothesis';
-  return { verdict: 'inconclusive', reason, hasExcess: objection.outcome === 'unknown' };
+  const isInClass = !doubtfulAssumptionOn(runner.underTest, cell.entry.testCase.instance);
+  return { verdict: 'inconclusive', reason, hasExcess: isInClass && objection.outcome === 'unknown' };
 }
 
 const unconfirmed = (reason: string) => ({ verdict: 'inconclusive', reason, hasExcess: true }) as const;
