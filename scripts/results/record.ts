@@ -29,7 +29,7 @@ const steps: readonly (readonly [name: string, ids: readonly string[], args: rea
   ["the survey's results", inSurvey, script('survey:store')],
   ['the page of errata', withErrata, script('reference')],
   ['the results of Lean', withProof, script('test:external', '--', 'lean', '--changed', '--write')],
-  ['the requirements of the handbook', ids, ['exec', '--', 'vitest', 'run', 'test/handbook/core.handbook.ts']],
+  ['the requirements of the handbook', ids, ['exec', '--', 'vitest', 'run', 'test/handbook/core.slow.ts']],
 ];
 
 const failed = steps.filter(([name, needing, args]) => {

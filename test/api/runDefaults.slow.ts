@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import type { ComposedInstance } from '../../src/model/simulation/prepareTestCase.js';
 import { library } from '../support/library.js';
-import { everyNth } from '../support/nightly.js';
+import { oneIn } from '../support/nightly.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 
@@ -61,7 +61,7 @@ it('measures the train/test gap with 1,000 examples and 10,000 iterations', () =
 
 const withClaims = Object.keys(library.theorems).filter((id) => library.theorems[id].claims.length > 0);
 
-it.each(everyNth(12, withClaims))('has a default for %s on which a claim applies', (id) => {
+it.each(oneIn(12, withClaims))('has a default for %s on which a claim applies', (id) => {
   const { rows, outside } = simulateTestCase(id, { runs: 2 });
   expect(outside).toBeUndefined();
   expect(rows.some(({ claims }) => claims.some((sides) => sides !== null))).toBe(true);

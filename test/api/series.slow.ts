@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import { claimText } from '../../src/model/simulation/describe.js';
 import { theorems } from '../../theorems/index.generated.js';
-import { everyNth } from '../support/nightly.js';
+import { oneIn } from '../support/nightly.js';
 import { series } from '../support/series.js';
 
 const FIXED = 'gd/convex-last-iterate-exact';
@@ -14,7 +14,7 @@ const claims = Object.entries(theorems).flatMap(([id, { claims }]) =>
 );
 
 describe('series', () => {
-  it.each(everyNth(6, claims))(
+  it.each(oneIn(6, claims, ({ id, index }) => `${id} ${index}`))(
     'has an entry for each iteration to which $id, claim $index applies',
     ({ id, index, text }) => {
       const { at, bound, measured, runs, claim, text: said, latex } = series(id, { claim: index, runs: 4 });

@@ -1,14 +1,14 @@
 /** Runs the example commands of `--help` and of the documentation that examples.slow.ts does not run. */
 
 import { describe, expect, it } from 'vitest';
-import { everyNth } from '../support/nightly.js';
+import { oneIn } from '../support/nightly.js';
 import { IS_POSIX } from '../support/platform.js';
 import { DOC_EXAMPLES, ExampleFolder, expectedStatus, HELP_EXAMPLES, withoutLongSearch } from './examples.js';
 
 const folder = new ExampleFolder();
 
 describe.runIf(IS_POSIX)('each documented command', () => {
-  it.each(everyNth(4, [...new Set([...HELP_EXAMPLES.flatMap(([, ...more]) => more), ...DOC_EXAMPLES])]))(
+  it.each(oneIn(4, [...new Set([...HELP_EXAMPLES.flatMap(([, ...more]) => more), ...DOC_EXAMPLES])]))(
     'boundlab %s',
     { timeout: 120_000 },
     async (line) => {

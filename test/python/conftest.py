@@ -1,4 +1,4 @@
-"""Fixtures for the tests of the Python package. `.ci/python` runs them on the installed wheel."""
+"""Fixtures for the tests of the Python package. `scripts/test/python.sh` runs them on the installed wheel."""
 
 import os
 import signal

@@ -1,4 +1,4 @@
-"""Tests the parts that need PyTorch. `.ci/pytorch` runs them; `.ci/python` leaves them out."""
+"""Tests the parts that need PyTorch. `scripts/test/pytorch.sh` runs them; `scripts/test/python.sh` leaves them out."""
 
 import boundlab as bl
 import pytest

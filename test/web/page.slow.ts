@@ -16,7 +16,7 @@ import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { stream } from '../../src/numerics/random.js';
 import { boundlab } from '../cli/boundlab.js';
 import { hasChromium, startChromium } from '../support/browser.js';
-import { byRun, everyNth } from '../support/nightly.js';
+import { byRun, oneIn, SEED } from '../support/nightly.js';
 import {
   BROKEN_WORDS,
   cutOff,
@@ -52,7 +52,7 @@ const { theorems }: { theorems: Readonly<Record<string, Theorem>> } = await impo
 );
 const HEADLINE = theorems[EXACT].title;
 const ALL = Object.keys(theorems);
-const random = stream(Number(process.env.SEED ?? 1), 'theorems of the page', 0);
+const random = stream(SEED, 'theorems of the page', 0);
 const DRAWN = ALL.map((id) => [random.uniform(), id] as const)
   .sort(([a], [b]) => a - b)
   .slice(0, 40)
@@ -356,7 +356,7 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
     await page.evaluate("dispatchEvent(new Event('afterprint'))");
   });
 
-  it.each(everyNth(4, VIEWS))(
+  it.each(oneIn(4, VIEWS))(
     '10. satisfies axe at %s in light, in dark and on a phone, and breaks no word at twice the text size',
     async (hash) => {
       await openWhole(hash);
@@ -476,7 +476,7 @@ describe.skipIf(!browser)('the page of a theorem', () => {
   it('opens a refuted claim with a cross beyond its bound', async () => {
     await open('#/false');
     expect(REFUTED).toContain('adam/regret-as-printed');
-    for (const id of everyNth(4, REFUTED)) {
+    for (const id of oneIn(4, REFUTED)) {
       const claim = theorems[id].claims.findIndex(({ expected }) => expected === 'violated');
       await open(`#/theorem/${id}?claim=${claim}`);
       await page.locator('.stage svg .cross').first().waitFor();

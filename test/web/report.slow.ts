@@ -11,7 +11,7 @@ import { claimEntries } from '../../src/web/data/theoremEntry.js';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
 import { check } from '../support/checkByTests.js';
 import { library } from '../support/library.js';
-import { everyNth } from '../support/nightly.js';
+import { oneIn } from '../support/nightly.js';
 import { answer, expectWithin } from './session/opened.js';
 
 const judged = [
@@ -24,7 +24,7 @@ const verdicts = new Map(judged.map((id): [string, Verdict] => [id, check(id, li
 const ids = Object.keys(library.theorems);
 const input = { version: '0', seed: 1, level: 'default', library, verdicts };
 const whole = reportData({ ...input, ids });
-const entries = theoremEntries({ ...input, ids: [...new Set([...judged, 'gd/pl-linear', ...everyNth(5, ids)])] });
+const entries = theoremEntries({ ...input, ids: [...new Set([...judged, 'gd/pl-linear', ...oneIn(5, ids)])] });
 const texts = ids.map((id) => ({
   id,
   claims: claimEntries(id, library.theorems[id], verdicts.get(id), input),

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { StatementResult } from '../../../src/cli/commands/paper.js';
 import { exampleFiles, read } from '../../docs/pages.js';
-import { everyNth } from '../../support/nightly.js';
+import { oneIn } from '../../support/nightly.js';
 import { IS_POSIX } from '../../support/platform.js';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
 
@@ -19,7 +19,7 @@ async function checkPaper(text: string, ...options: string[]) {
 }
 
 describe('check paper.tex', () => {
-  it.each(everyNth(3, Object.keys(expected)))('gives the expected verdicts for %s', async (name) => {
+  it.each(oneIn(3, Object.keys(expected)))('gives the expected verdicts for %s', async (name) => {
     const ended = await checkPaper(read(`test/cli/papers/${name}`), '--json');
     const verdicts = jsonLines<StatementResult>(ended).map(({ label, verdict }) => [label, verdict]);
     expect(Object.fromEntries(verdicts)).toEqual(expected[name]);

@@ -7,12 +7,11 @@ import { attempts } from '../../../src/engines/pep/feasibility/attempts.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { stream } from '../../../src/numerics/random.js';
 import { library } from '../../support/library.js';
-import { everyNth } from '../../support/nightly.js';
+import { byRun, oneIn, SEED } from '../../support/nightly.js';
 import { combination } from './combinations.js';
 
 /** A multiplier for the number of runs, and the seed. */
-const TIMES = Number(process.env.BOUNDLAB_RUNS ?? 1);
-const SEED = Number(process.env.SEED ?? 1);
+const TIMES = byRun({ regular: 1, nightly: 30 });
 
 /** Describes the infeasible runs among the first ones at a horizon. */
 function infeasibleRuns(
@@ -34,7 +33,7 @@ function infeasibleRuns(
 }
 
 /** The claims that have a PEP. */
-const posable = everyNth(3, Object.keys(library.theorems)).flatMap((id) => {
+const posable = oneIn(3, Object.keys(library.theorems)).flatMap((id) => {
   const theorem = library.theorems[id];
   const underTest = theoremUnderTest(id, theorem, library);
   return theorem.method ? claimsWithPep(underTest).flatMap((yes, claim) => (yes ? [{ underTest, claim }] : [])) : [];

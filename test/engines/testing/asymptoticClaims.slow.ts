@@ -4,7 +4,7 @@ import { check } from '../../../src/api/check.js';
 import { replay, replayOptions, savedFields } from '../../../src/api/replay.js';
 import { explainVerdict } from '../../../src/output/format/explain.js';
 import { explainReplay } from '../../../src/output/format/replay.js';
-import { everyNth } from '../../support/nightly.js';
+import { oneIn } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';
 
 const tex = String.raw;
@@ -33,7 +33,7 @@ describe('a true order', () => {
   });
 
   it.each(
-    everyNth(3, [
+    oneIn(3, [
       [STRONGLY_CONVEX, 'gap <= eps after O(L/mu*log(Delta/eps)) steps'],
       [CONVEX, 'gap = Θ(L*D^2/k)'],
       [LIPSCHITZ, 'gap = Õ(G*D/sqrt(k))'],
@@ -66,7 +66,7 @@ describe('a false order', () => {
   });
 
   it.each(
-    everyNth(2, [
+    oneIn(2, [
       [STRONGLY_CONVEX, 'gap <= eps after O(sqrt(L/mu)*log(Delta/eps)) steps'],
       [LIPSCHITZ, 'gap = O(G*D/sqrt(k))'],
     ] as const),

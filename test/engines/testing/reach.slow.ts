@@ -1,7 +1,7 @@
 /** False claims that fail only at the end of a range, or at long horizons, high dimensions or large condition numbers. */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { byRun, everyNth } from '../../support/nightly.js';
+import { byRun, oneIn } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
@@ -94,7 +94,7 @@ const NIGHTLY_CLAIMS: Readonly<Record<string, TestText>> = {
 };
 
 const CLAIMS = [
-  ...everyNth(3, Object.entries(FALSE_CLAIMS)),
+  ...oneIn(3, Object.entries(FALSE_CLAIMS), ([name]) => name),
   ...byRun({ regular: [], nightly: Object.entries(NIGHTLY_CLAIMS) }),
 ];
 

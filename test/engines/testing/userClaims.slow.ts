@@ -13,7 +13,7 @@ import { scenarioCombinations } from '../../../src/model/simulation/scenarioComb
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
 import { floatField } from '../../../src/numerics/spaces/float64.js';
 import { explainVerdict } from '../../../src/output/format/explain.js';
-import { everyNth } from '../../support/nightly.js';
+import { oneIn } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
@@ -86,7 +86,7 @@ describe('noise that grows with the gap and the gradient', () => {
   });
 
   it.each(
-    everyNth(2, [
+    oneIn(2, [
       ['holds', 'alpha*L*M/(2*c)'],
       ['violated', 'alpha*L*M/(2.1*c)'],
     ]),

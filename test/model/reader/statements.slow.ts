@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { everyNth } from '../../support/nightly.js';
+import { oneIn } from '../../support/nightly.js';
 import { roundTripChanges } from '../../support/roundTrip.js';
 
 interface Statement extends TheoremJson {
@@ -26,8 +26,11 @@ describe.each(['statements.json', 'constructs.json'])('%s', (file) => {
     else expect(roundTripChanges(theoremFromJson(statement))).toEqual([]);
   });
 
-  it.each(everyNth(6, accepted))('finds that $topic $verdict', ({ topic: _, verdict, falseVariant, ...spec }) => {
-    expect(verdictOf(spec)).toBe(verdict);
-    if (falseVariant) expect(verdictOf({ ...spec, claim: falseVariant })).toBe('violated');
-  });
+  it.each(oneIn(6, accepted, ({ topic }) => topic))(
+    'finds that $topic $verdict',
+    ({ topic: _, verdict, falseVariant, ...spec }) => {
+      expect(verdictOf(spec)).toBe(verdict);
+      if (falseVariant) expect(verdictOf({ ...spec, claim: falseVariant })).toBe('violated');
+    },
+  );
 });

@@ -4,7 +4,7 @@ import { certify } from '../../../../src/engines/pep/certificate/certify.js';
 import { verify } from '../../../../src/engines/pep/certificate/verify.js';
 import { answer } from '../../../../src/engines/pep/worstCase.js';
 import { centralMultipliers } from '../../../../src/numerics/sdp/solve.js';
-import { everyNth } from '../../../support/nightly.js';
+import { oneIn } from '../../../support/nightly.js';
 import { CASES } from '../cases.js';
 
 /** The required relative distance between a certified bound and the worst case. */
@@ -14,7 +14,7 @@ const GAP = 1e-8;
 const ACCURACY = 1e-7;
 
 describe.each(CASES)('$name', ({ underTest, claim, horizons, symbols, exact }) => {
-  it.each(everyNth(2, horizons))('has a closed bracket around the published worst case at N = %i', (horizon) => {
+  it.each(oneIn(2, horizons))('has a closed bracket around the published worst case at N = %i', (horizon) => {
     const { worst, pep, solution } = answer(underTest, { horizon, symbols, claim });
     const expected = exact?.(horizon) ?? worst.bound;
     expect(solution.status, solution.reason).toBe('solved');
@@ -32,7 +32,7 @@ describe.each(CASES)('$name', ({ underTest, claim, horizons, symbols, exact }) =
   });
 
   // The SDPs were solved by the previous test, and are cached.
-  it.each(everyNth(2, horizons))('has a certificate of it at N = %i', (horizon) => {
+  it.each(oneIn(2, horizons))('has a certificate of it at N = %i', (horizon) => {
     const found = answer(underTest, { horizon, symbols, claim });
     const result = certify(underTest, found);
     expect(result).toMatchObject({ status: 'verified', tolerance: expect.stringMatching(/^1\/2\^4|^0$/) });

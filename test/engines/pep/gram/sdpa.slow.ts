@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { toSdpa } from '../../../../src/engines/pep/gram/sdpa.js';
 import { answer } from '../../../../src/engines/pep/worstCase.js';
-import { everyNth } from '../../../support/nightly.js';
+import { oneIn } from '../../../support/nightly.js';
 import { SMALLER } from '../cases.js';
 import { installed, OUTSIDE, solveOutside } from '../externalSolvers.js';
 
@@ -15,7 +15,7 @@ describe.each(OUTSIDE)('$command on exported programs', (solver) => {
   beforeAll(() => void (folder = mkdtempSync(join(tmpdir(), 'boundlab-sdpa-'))));
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it.skipIf(!here).each(everyNth(4, SMALLER))(
+  it.skipIf(!here).each(oneIn(4, SMALLER, ({ name }) => name))(
     'finds the same worst case: $name',
     ({ underTest, claim, symbols, horizon }) => {
       const { pep, solution } = answer(underTest, { horizon, claim, symbols });

@@ -7,7 +7,7 @@ import { selectRows, surveyRows } from '../../src/api/survey/rows.js';
 import { isMovedToData, storedRates } from '../../src/web/data/storedRates.js';
 import { cellRates } from '../../src/web/data/survey.js';
 import { library } from '../support/library.js';
-import { byRun } from '../support/nightly.js';
+import { byRun, SEED } from '../support/nightly.js';
 import { expectStored } from '../support/storedRates.js';
 
 const demos = selectRows([])
@@ -26,7 +26,7 @@ const CENTRAL = [
 ];
 const stored = storedRates.filter((rate) => !isMovedToData(rate, library));
 const selected = byRun({ regular: stored.filter(({ id }) => CENTRAL.includes(id)), nightly: stored });
-const freshSeeds = byRun({ regular: [], nightly: [Number(process.env.SEED ?? 2)] });
+const freshSeeds = byRun({ regular: [], nightly: [SEED + 1] });
 
 it('stores figures for at least 45 theorems, and for each further sweep of a row', () => {
   expect(

@@ -16,7 +16,7 @@ import { type Entry, TestRunner } from '../../src/model/simulation/testRunner.js
 import { completeTestCase } from '../../src/model/simulation/userTestCase.js';
 
 import { library } from '../support/library.js';
-import { everyNth } from '../support/nightly.js';
+import { oneIn } from '../support/nightly.js';
 
 /** Test cases for each extension of the test ranges. HYPOTHESES_CASES asks for more. */
 const CASES = Number(process.env.HYPOTHESES_CASES ?? 2);
@@ -142,7 +142,11 @@ describe('no claim is violated outside its test ranges', () => {
   const extensions = Object.entries(library.theorems).flatMap(([id, theorem]) =>
     extensionsOf(id, theorem).map((testRanges) => ({ id, theorem, testRanges })),
   );
-  for (const { id, theorem, testRanges } of everyNth(6, extensions))
+  for (const { id, theorem, testRanges } of oneIn(
+    6,
+    extensions,
+    (wider) => wider.id + JSON.stringify(wider.testRanges),
+  ))
     test(`${id} with ${JSON.stringify(testRanges)}`, () => {
       expect(violatedClaims(id, theorem, testRanges)).toEqual([]);
     });

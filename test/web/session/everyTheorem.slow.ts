@@ -5,7 +5,7 @@ import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.
 import type { LiveAnswer } from '../../../src/web/session/protocol.js';
 import { groupOf } from '../../../src/web/session/testCaseGroup.js';
 import { TestCaseChoices } from '../../../src/web/session/testCases.js';
-import { everyNth } from '../../support/nightly.js';
+import { oneIn } from '../../support/nightly.js';
 import { answer } from './opened.js';
 
 /** Whether a failure may be so rare that it takes many runs to see one. */
@@ -15,7 +15,7 @@ const rare = (id: string): boolean => library.theorems[id].claims.some(({ quanti
 const BRIEF = { isBrief: true };
 
 const withSome = Object.keys(library.theorems).filter((id) => library.theorems[id].ablations.length > 0);
-it.each(everyNth(3, withSome))('names what each counterexample of %s drops, and shows its bound broken', (id) => {
+it.each(oneIn(3, withSome))('names what each counterexample of %s drops, and shows its bound broken', (id) => {
   const testCases = new TestCaseChoices(theoremUnderTest(id, library.theorems[id], library)).list(true);
   for (const { key, description } of testCases.filter((testCase) => groupOf(testCase) === 'drops')) {
     // A few runs suffice for most counterexamples. The page uses a hundred.

@@ -1,4 +1,4 @@
-/** Tests the experiments of the survey. survey.handbook.ts tests that their stored results are current. */
+/** Tests the experiments of the survey. survey.slow.ts tests that their stored results are current. */
 
 import { describe, expect, it } from 'vitest';
 import { trustedDemo } from '../../src/api/experiments/declaredDemos.js';

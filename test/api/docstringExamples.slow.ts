@@ -2,12 +2,14 @@
  * Type-checks and runs the examples in the docstrings of public exports. An example may use any export without importing it. If a line
  * ends with a comment that is a value, as in `norm([3, 4]); // 5`, its result must agree with that value to five decimals.
  */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../cli/boundlab.js';
+import { oneIn } from '../support/nightly.js';
 import { ENTRY_POINTS, examplesOf, options, pathOf, program } from './publicApi.js';
 
 /** These examples need PyTorch or a Jupyter kernel, so they are only type-checked. */
@@ -65,20 +67,19 @@ function approximately(value: unknown): unknown {
 
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
 
-it.each(examples.filter(({ entry }) => !NOT_RUN.includes(entry)))(
-  'runs the example of $name',
-  async ({ code, imports }) => {
-    await import('../../src/vitest.js');
-    const folder = emptyFolder();
-    const scope = {
-      fc,
-      expect,
-      approximately,
-      writeFileSync: (name: string, text: string) => writeFileSync(join(folder, name), text),
-      ...Object.fromEntries(await Promise.all(imports.map(async ([word, file]) => [word, (await import(file))[word]]))),
-    };
-    const asserting = code.replace(LINE_WITH_VALUE, 'expect($1).toEqual(approximately($2));');
-    const body = ts.transpile(`{\n${asserting}\n}`, { target: ts.ScriptTarget.ES2022 });
-    await new AsyncFunction(...Object.keys(scope), body)(...Object.values(scope));
-  },
-);
+const runnable = examples.filter(({ entry }) => !NOT_RUN.includes(entry));
+
+it.each(oneIn(4, runnable, ({ name }) => name))('runs the example of $name', async ({ code, imports }) => {
+  await import('../../src/vitest.js');
+  const folder = emptyFolder();
+  const scope = {
+    fc,
+    expect,
+    approximately,
+    writeFileSync: (name: string, text: string) => writeFileSync(join(folder, name), text),
+    ...Object.fromEntries(await Promise.all(imports.map(async ([word, file]) => [word, (await import(file))[word]]))),
+  };
+  const asserting = code.replace(LINE_WITH_VALUE, 'expect($1).toEqual(approximately($2));');
+  const body = ts.transpile(`{\n${asserting}\n}`, { target: ts.ScriptTarget.ES2022 });
+  await new AsyncFunction(...Object.keys(scope), body)(...Object.values(scope));
+});

@@ -2,7 +2,7 @@
 # `npm run test:external -- pytorch`: runs the tests and notebooks that need PyTorch or Optax. The libraries come from conda-forge,
 # unless BOUNDLAB_PYTHON names a Python that has them.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 if [ -z "${BOUNDLAB_PYTHON:-}" ]; then
   folder=${BOUNDLAB_PYTHON_FOLDER:-${XDG_CACHE_HOME:-$HOME/.cache}/boundlab-pytorch}

@@ -2,7 +2,7 @@
 # Checks proofs of the handbook with Lean: a random sample for a pull request, or with --all every proof and the false
 # variants, for a release. If Lean is missing, it installs it from conda-forge (600 MB). .ci/run does not need Lean.
 set -euo pipefail
-cd "$(dirname "$0")/.."
+cd "$(dirname "$0")/../.."
 
 if ! command -v "${BOUNDLAB_LEAN:-lean}" >/dev/null; then
   folder=${BOUNDLAB_LEAN_FOLDER:-${XDG_CACHE_HOME:-$HOME/.cache}/boundlab-lean}

@@ -3,6 +3,7 @@
  *
  * A survivor may be a true theorem, so the list is no score. A new survivor means that the long runs have lost power.
  */
+
 import { expect, it } from 'vitest';
 import { listPositions } from '../../../src/api/survey/rows.js';
 import { findSuspect } from '../../../src/engines/testing/longRuns/race.js';
@@ -14,6 +15,7 @@ import { compileMethod } from '../../../src/model/simulation/compile/method.js';
 import { effortOf } from '../../../src/model/simulation/effort.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { library } from '../../support/library.js';
+import { oneIn } from '../../support/nightly.js';
 
 interface Drop {
   readonly sum: Expr;
@@ -37,15 +39,23 @@ function withoutTerm({ title, latex, parameters, checked }: Method, { sum, kept 
 
 const surveyIds = [...new Set(listPositions().map(({ id }) => id))];
 
-it.each(surveyIds.filter((id) => library.theorems[id].method?.checked))('has no new survivor in %s', (id) => {
-  const theorem = library.theorems[id];
-  const method = theorem.method!;
-  const claims = theorem.claims.filter(({ expected }) => expected === 'holds');
-  const options = { seed: 1, work: effortOf({}).longRuns, pool: [] };
-  const survives = (drop: Drop): boolean => {
-    const underTest = theoremUnderTest(id, { ...theorem, method: withoutTerm(method, drop) }, library);
-    return findSuspect(underTest, claims, options) === undefined;
-  };
-  const survivors = allStatements(method.checked!.statements).flatMap(expressionsOf).flatMap(dropsIn).filter(survives);
-  expect(survivors.map(({ sum, dropped }) => `${formulaText(dropped)} in ${formulaText(sum)}`)).toMatchSnapshot();
-});
+const withRule = surveyIds.filter((id) => library.theorems[id].method?.checked);
+const sample = oneIn(8, withRule);
+
+// Vitest keeps the snapshot of a skipped test, and would report that of a missing one as obsolete.
+for (const id of withRule)
+  it.runIf(sample.includes(id))(`has no new survivor in ${id}`, () => {
+    const theorem = library.theorems[id];
+    const method = theorem.method!;
+    const claims = theorem.claims.filter(({ expected }) => expected === 'holds');
+    const options = { seed: 1, work: effortOf({}).longRuns, pool: [] };
+    const survives = (drop: Drop): boolean => {
+      const underTest = theoremUnderTest(id, { ...theorem, method: withoutTerm(method, drop) }, library);
+      return findSuspect(underTest, claims, options) === undefined;
+    };
+    const survivors = allStatements(method.checked!.statements)
+      .flatMap(expressionsOf)
+      .flatMap(dropsIn)
+      .filter(survives);
+    expect(survivors.map(({ sum, dropped }) => `${formulaText(dropped)} in ${formulaText(sum)}`)).toMatchSnapshot();
+  });

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { byRun, everyNth } from '../../support/nightly.js';
+import { byRun, oneIn } from '../../support/nightly.js';
 import { falseVariants, mutated } from './mutations.js';
 
 const variants = falseVariants();
@@ -12,7 +12,7 @@ const batches = Array.from({ length: byRun({ regular: 1, nightly: 100 }) }, (_, 
 describe('a false variant of a theorem', { timeout: 1_800_000 }, () => {
   it('is not proved by the proof of the theorem', () => {
     expect(variants.length).toBeGreaterThan(150);
-    const accepted = everyNth(4, variants).filter(
+    const accepted = oneIn(4, variants, ({ name }) => name).filter(
       ({ theorem, claim, proof }) => checkClaim(theorem, { ...claim, proof }).status === 'proved',
     );
     expect(accepted.map(({ name }) => name)).toEqual([]);
