@@ -167,15 +167,18 @@ export function searchReport(
   const largest = bestRound(rounds);
   const evaluations = rounds.reduce((sum, round) => sum + round.evaluations, 0);
   const { id = '', statement = '', counterexample } = largest ?? {};
+  // A search that has evaluated nothing is no evidence.
+  const isEmpty = largest?.verdict === 'holds' && !largest.best;
   const output: SearchOutput = {
     ...largest,
+    ...(isEmpty && { verdict: 'inconclusive' }),
     ...(counterexample && { counterexample: save(counterexample, { id, statement }) }),
     evaluations,
     rounds: rounds.length,
     seed,
   };
   stdout().write(`${json ? JSON.stringify(output) : searchText(output, presentation(workspace, id).name)}\n`);
-  return { violated: EXIT.failed, inconclusive: EXIT.inconclusive, holds: EXIT.passed }[largest?.verdict ?? 'holds'];
+  return { violated: EXIT.failed, inconclusive: EXIT.inconclusive, holds: EXIT.passed }[output.verdict ?? 'holds'];
 }
 
 /** The largest ratio of all rounds, with the round that found it. */

@@ -2,7 +2,7 @@
 
 import { missingFactors, UnitError, unitsOf } from '../../language/check/units.js';
 import { dimension, sameDimension, showDimension, standardDimensions } from '../../language/ir/dimension.js';
-import { numeralValue } from '../../language/ir/formula.js';
+import { freeSymbols, numeralValue } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { formulaText } from '../../language/print/formula.js';
 import type { Claim } from '../../model/definitions/claim.js';
@@ -58,11 +58,15 @@ export function checkDimensions(underTest: TheoremUnderTest): void {
   }
 }
 
-/** Whether an assumption such as `1-smooth` gives a number for a constant that has a unit. */
+/** Whether a hypothesis such as `1-smooth` or `D <= 1` gives a number for a constant that has a unit. */
 export function hasNumericConstant(underTest: TheoremUnderTest): boolean {
   const symbols = symbolDimensions(underTest);
+  const { constantFormulas, where, parameters } = underTest.theorem;
+  const isNormalization = (condition: Expr): boolean =>
+    freeSymbols(condition).length === 1 && !(freeSymbols(condition)[0] in parameters);
   try {
-    for (const condition of underTest.theorem.constantFormulas?.conditions ?? []) unitsOf(condition, symbols);
+    for (const condition of [...(constantFormulas?.conditions ?? []), ...where.filter(isNormalization)])
+      unitsOf(condition, symbols);
     return false;
   } catch (error) {
     if (error instanceof UnitError) return true;

@@ -20,7 +20,7 @@ import {
 } from './prepareTestCase.js';
 import { HYPOTHESIS_ROUNDING } from './tolerances.js';
 
-/** An instance as a function of the factor on one of its fields. */
+/** An instance as a function of the factor on one of its fields or constants. */
 type Ray = (factor: number) => ComposedInstance;
 
 /** A power law needs one step, and a few more remove the rounding error. */
@@ -48,7 +48,7 @@ export function meetEquations(underTest: TheoremUnderTest, start: ComposedInstan
     const initial = residual(equation, instance);
     if (!Number.isFinite(initial)) continue;
     met.push(equation);
-    for (const ray of initial === 0 ? [] : raysFrom(instance)) {
+    for (const ray of initial === 0 ? [] : [...raysOfFields(instance), ...raysOfSlack(underTest, instance)]) {
       const moved = ray(findRoot((factor) => residual(equation, ray(factor)), initial));
       if (!met.every((other) => residual(other, moved) === 0)) continue;
       instance = moved;
@@ -58,7 +58,7 @@ export function meetEquations(underTest: TheoremUnderTest, start: ComposedInstan
   return instance;
 }
 
-function raysFrom(instance: ComposedInstance): Ray[] {
+function raysOfFields(instance: ComposedInstance): Ray[] {
   return AXES.flatMap((axis) => {
     const part = instance[axis];
     const fields = (part?.instance ?? {}) as Record<string, unknown>;
@@ -67,6 +67,16 @@ function raysFrom(instance: ComposedInstance): Ray[] {
       [axis]: { ...part, instance: { ...fields, [name]: scaled(fields[name], factor) } },
     }));
   });
+}
+
+/** A constant may be declared looser than it is: a network with rho = 0.8 also has rho = 0.9. */
+function raysOfSlack({ theorem }: TheoremUnderTest, instance: ComposedInstance): Ray[] {
+  return theorem.assumptions
+    .filter(({ symbols }) => symbols.length > 0)
+    .map(({ fact }) => (factor) => ({
+      ...instance,
+      slack: { ...instance.slack, [fact]: Math.max(1, factor * (instance.slack?.[fact] ?? 1)) },
+    }));
 }
 
 /** A count must stay an integer, so a product within rounding of one is rounded. */

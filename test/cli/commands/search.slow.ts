@@ -58,6 +58,11 @@ describe('boundlab check --budget and --evaluations', () => {
     expect(longer.search!.trials).toBeGreaterThan(plain.search!.trials);
   });
 
+  it('does not pass a search that has evaluated nothing', async () => {
+    const ascent = ['x+ = x + ∇f(x)/L', '--assume', 'convex', '--claim', 'gap <= L*D^2/(4*k+2)'];
+    expect([1, 3]).toContain((await boundlab(['check', ...ascent, '--evaluations', '100', '--quiet'])).status);
+  });
+
   it('explains why the search does not apply to an equality', async () => {
     expect(await boundlab(['check', 'sgd/noisy-quadratic-exact', '--evaluations', '500', '--quiet'])).toMatchObject({
       status: 2,

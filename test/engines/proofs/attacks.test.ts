@@ -84,7 +84,8 @@ describe('random vectors', () => {
     ],
     ['a moment holds in every run', NO_SQUARES, { method: walk, claim: '|x - x0|^2 <= d when k = 1' }],
     ['a parameter d is the dimension', 'rename it', step(walk, '1/2', { parameters: { d: '(0, 1/2]' } })],
-    ['a definition of d is the dimension', NEGATIVE_NUMBER, step(walk, 'd', { where: { d: '100' } })],
+    ['a computed parameter d is the dimension', 'rename it', step(walk, 'd', { parameters: { d: '100' } })],
+    ['the dimension 100 is at most 99', NEGATIVE_NUMBER, step(walk, '99', { where: { d: '100' } })],
     [
       'the dimension is 1/2',
       'contradict each other',

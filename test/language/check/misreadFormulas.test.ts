@@ -336,7 +336,7 @@ describe('names', () => {
   evaluates(
     [onRun('gap <= c_1*eta_0*eta_max', { parameters: { c1: '2', eta0: '3' }, where: { etaMax: '5' } }), 30],
     [onRun('gap+ <= 2*lambda', { where: { lambda: '3' } }), 6],
-    [onRun('gap <= 2kappa', { where: { kappa: '3' } }), 6],
+    [onRun('gap <= 2kappa', { parameters: { kappa: '3' } }), 6],
     [onRun('gap <= 1e3*e3', { where: { e3: '2' } }), 2000],
     [onRun('gap <= floor*floor(2.5)', { where: { floor: '3' } }), 6],
     [onFunction(HALF_SQUARE, '|∇f(x)| + gradNorm', 0, { parameters: { gradNorm: '3' } }), Math.sqrt(14) + 3],

@@ -48,8 +48,10 @@ describe('a symbol', () => {
     const text = { assumes: ['smooth(L)'], method: `x+ = x - ${letter}*∇f(x)`, claim: 'f(x_k) <= f(x_0)' };
     const declared = stated({ ...text, parameters: { [name]: '(0, 1/L]' } });
     const limited = stated({ ...text, where: [`0 < \\${command} \\le 1/L`] });
-    for (const { theorem } of [declared, limited])
-      expect(theorem.reading()[1]).toBe(`assuming smooth(L), ${name} in (0, 1/L]`);
+    const range = `assuming smooth(L), ${name} in (0, 1/L]`;
+    expect(declared.theorem.reading()[1]).toBe(range);
+    // A limit on Delta restricts the initial gap.
+    expect(limited.theorem.reading()[1]).toContain(name === 'Delta' ? 'Delta > 0, Delta <= 1/L' : range);
   });
 
   it('is refused if the word epsilon stands beside ε, which is eps', () => {

@@ -95,7 +95,7 @@ describe('a comment', () => {
     const readings = readingsOf(tex`Let $a := 2L$. \[ a \le 3L =: b \] \[ a \coloneqq b \le 4L \] \[ a \ge b \]`);
     expect(readings.map((reading) => /where (.*)/.exec(reading)![1].split('; ').sort())).toEqual([
       ['a = 2*L'],
-      ['b = 3*L'],
+      ['a = b', 'b = 3*L'],
       ['a = b', 'b = 3*L'],
     ]);
   });

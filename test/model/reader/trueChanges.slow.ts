@@ -159,6 +159,11 @@ describe('a hypothesis on a symbol of the problem', () => {
     expect(verdictWith(text, tooWeak)).toBe('violated');
   });
 
+  it('gives no warning about the units of a normalization', () => {
+    const verdict = check(theoremFromJson({ ...convex, where: ['D <= 1'] }), { quick: true });
+    expect(verdict.stageReasons.units).toContain('fixes the units');
+  });
+
   it('leaves the verdict open if mu may be a parameter or the constant of strong convexity', () => {
     const text = { method: 'x+ = x - 2/(L + mu)*∇f(x)', claim: 'dist <= ((L - mu)/(L + mu))^k*D' };
     expect(verdictWith(text, 'mu <= L')).toBe('inconclusive');
