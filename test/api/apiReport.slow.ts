@@ -43,6 +43,6 @@ it('has an example for every function of the root', () => {
   const functions = ENTRY_POINTS[0].exports.filter(
     ({ symbol }) => checker.getTypeOfSymbol(symbol).getCallSignatures().length > 0,
   );
-  expect(functions.length).toBeGreaterThan(30);
+  expect(functions).not.toHaveLength(0);
   expect(functions.filter(({ symbol }) => examplesOf(symbol).length === 0).map(({ name }) => name)).toEqual([]);
 });

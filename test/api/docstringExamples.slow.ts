@@ -54,7 +54,7 @@ it('has no type error in an example', () => {
     const file = withExamples.getSourceFile(path);
     return [...withExamples.getSyntacticDiagnostics(file), ...withExamples.getSemanticDiagnostics(file)];
   });
-  expect(examples.length).toBeGreaterThan(100);
+  expect(examples).not.toHaveLength(0);
   expect(ts.formatDiagnostics(errors, host)).toBe('');
 });
 

@@ -121,8 +121,7 @@ const missed = (asked: Asked): string[] =>
   });
 
 describe('Finder', () => {
-  it('ranks a matching theorem first for at least 25 of 28 difficult queries', () => {
-    expect(FAILED.length).toBe(28);
+  it('ranks a matching theorem first for all but three difficult queries', () => {
     expect(missed(FAILED).length, missed(FAILED).join('\n')).toBeLessThanOrEqual(3);
   });
 

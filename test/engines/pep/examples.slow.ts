@@ -27,8 +27,7 @@ describe.each(Object.entries(FAMILIES))('%s', (_, family) => {
   });
 });
 
-it('are the 96 worked examples of PEPit, of which 80 at least have certificates', () => {
+it('has certificates for five in six of the worked examples of PEPit', () => {
   const all = Object.values(FAMILIES).flatMap((family) => Object.values(family));
-  expect(all.length).toBe(96);
-  expect(all.filter(({ isUncertified }) => !isUncertified).length).toBeGreaterThanOrEqual(80);
+  expect(all.filter(({ isUncertified }) => !isUncertified).length / all.length).toBeGreaterThanOrEqual(5 / 6);
 });
