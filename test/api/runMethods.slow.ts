@@ -14,8 +14,9 @@ import {
 } from '../../src/index.js';
 import { textsOf } from '../../src/model/problems/assumption.js';
 import { isOfFamily } from '../../src/model/simulation/hypotheses.js';
+import { oneIn } from '../support/nightly.js';
 
-it.each(builtins('scenarios'))('accepts the listed scenario $name', ({ name }) => {
+it.each(oneIn(4, builtins('scenarios'), ({ name }) => name))('accepts the listed scenario $name', ({ name }) => {
   const { axis } = library.scenarios[name];
   if (axis === 'objective') expect(Problem.fromScenario(name).dimension).toBeGreaterThan(0);
   else expect(() => Problem.fromScenario(name)).toThrow(`Give it as ${axis}`);

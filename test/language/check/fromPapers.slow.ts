@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const SUM = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'variance-at-minimizer(sigma2)'];
 
@@ -52,7 +51,7 @@ describe('a method in the notation of its paper', () => {
   ])('%s can be checked', (_, method, assumes, holds, fails) => {
     const verdicts = [holds, fails].map((claim) => {
       const inline = theoremFromJson({ method, assumes, claim, parameters: { T: '1..3' } });
-      return check('mine', inline, library).claims[0].verdict;
+      return verdictWithoutSearch(inline);
     });
     expect(verdicts).toEqual(['holds', 'violated']);
   });

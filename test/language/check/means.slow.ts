@@ -1,8 +1,7 @@
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
 import { Typesetter } from '../../../src/model/simulation/claimLatex.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const saying = (claim: string) =>
   theorem({
@@ -11,7 +10,7 @@ const saying = (claim: string) =>
     parameters: { T: '1..2' },
     claim,
   });
-const verdictOf = (claim: string): string => check('mine', saying(claim), library).claims[0].verdict;
+const verdictOf = (claim: string): string => verdictWithoutSearch(saying(claim));
 
 describe('a claim about a mean', () => {
   it.each([

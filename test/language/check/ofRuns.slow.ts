@@ -4,6 +4,7 @@ import { formulaText } from '../../../src/language/print/formula.js';
 import { Typesetter } from '../../../src/model/simulation/claimLatex.js';
 import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const HEAVY_BALL = [
   'q = ∇f(x)',
@@ -17,7 +18,7 @@ const HEAVY_BALL = [
 ];
 const saying = (claim: string, where = {}) =>
   theorem({ assumes: ['isotropic(L)', 'minimizer'], method: HEAVY_BALL, parameters: { T: '4' }, where, claim });
-const verdictOf = (claim: string, where = {}): string => check('mine', saying(claim, where), library).claims[0].verdict;
+const verdictOf = (claim: string, where = {}): string => verdictWithoutSearch(saying(claim, where));
 
 describe('a claim about the variables of a method', () => {
   it.each([

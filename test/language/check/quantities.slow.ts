@@ -1,6 +1,7 @@
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 describe('a scalar variable of a method', () => {
   it('has the unit that the theorem declares', () => {
@@ -42,7 +43,7 @@ describe('a definition that uses x-', () => {
     });
 
   it('can be shifted in time', () => {
-    const verdictOf = (claim: string) => check(claiming(claim)(), { quick: true }).claims[0].verdict;
+    const verdictOf = (claim: string) => verdictWithoutSearch(claiming(claim)());
     expect(['V+ <= V', 'V <= V0', 'V <= V+'].map(verdictOf)).toEqual(['holds', 'holds', 'violated']);
   });
 });

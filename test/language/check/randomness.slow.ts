@@ -3,6 +3,7 @@ import { check } from '../../../src/api/check.js';
 import { checkUpdateRule } from '../../../src/language/check/updateRule.js';
 import { parseRule } from '../../../src/language/syntax/statements.js';
 import { theoremFromJson } from '../../../src/model/reader/json.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 it.each([
   ['x+ = x - ∇f(x)', { x: Infinity }],
@@ -31,7 +32,7 @@ it.each([
   ['E[V0] <= |∇f(x0)|^2 + sigma2', 'holds'],
   ['E[V0] <= |∇f(x0)|^2 + sigma2/2', 'violated'],
 ])('averages a random initial value in %s', (claim, verdict) => {
-  expect(check(withRandomStart(claim), { quick: true }).verdict).toBe(verdict);
+  expect(verdictWithoutSearch(withRandomStart(claim))).toBe(verdict);
 });
 
 it.each(['E[|x - x0|^2] <= k^2*V0/L^2', 'E[|x - x0|^2] - k^2*V0/L^2 <= 0'])(
@@ -44,5 +45,5 @@ it.each(['E[|x - x0|^2] <= k^2*V0/L^2', 'E[|x - x0|^2] - k^2*V0/L^2 <= 0'])(
 it('averages the first term of a random recurrence', () => {
   const where = ['n ∈ ℕ', 'z ~ signs', 'a_0 = 1 + z', 'a_{j+1} = a_j/2'];
   const theorem = theoremFromJson({ where, claim: 'E[a_n] <= E[a_0]' });
-  expect(check(theorem, { quick: true }).verdict).toBe('holds');
+  expect(verdictWithoutSearch(theorem)).toBe('holds');
 });

@@ -1,9 +1,9 @@
 /** Tests the stochastic gradient ∇f_i(x; ξ) of a component: how it is read, simulated and proved. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
 import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
 import { roundTripChanges } from '../../support/roundTrip.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const tex = String.raw;
 const SUM = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each'];
@@ -67,7 +67,7 @@ it('bounds the second moment of each component, and not only that of their mean'
       testRanges: { T: '1..2' },
       claim,
     });
-    return check(theorem, { quick: true }).claims[0].verdict;
+    return verdictWithoutSearch(theorem);
   };
   expect(step('|x+ - x| <= G')).toBe('holds');
   expect(step('|x+ - x| <= G/2')).toBe('violated');

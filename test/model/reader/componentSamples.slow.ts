@@ -1,9 +1,9 @@
 /** Checks and proves theorems about the stochastic gradient of a component. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
 import { prove } from '../../../src/api/prove.js';
 import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const SUM = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each'];
 const VARIANCE = 'E[|∇f_i(x; ξ) - ∇f_i(x)|^2] <= s';
@@ -12,8 +12,7 @@ const PARALLEL = 'x+ = x - eta*mean_i ∇f_i(x; ξ_i)';
 const define = (method: string, noise: readonly string[], claim = 'E[gap] <= 1', more: Partial<TheoremJson> = {}) =>
   theoremFromJson({ method, assumes: [...SUM, ...noise], where: ['eta <= 1/L'], claim, ...more });
 
-const verdictOf = (...args: Parameters<typeof define>): string =>
-  check(define(...args), { quick: true }).claims[0].verdict;
+const verdictOf = (...args: Parameters<typeof define>): string => verdictWithoutSearch(define(...args));
 
 it('refutes a bound for local SGD that ignores the client drift', () => {
   const method = 'y_i = x_i - eta*∇f_i(x_i; ξ_i); x+ = mean_i y_i; x_i+ = x+ if mod(k + 1, 8) = 0 else y_i';

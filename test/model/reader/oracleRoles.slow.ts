@@ -1,9 +1,9 @@
 /** Tests that oracle calls select the scenarios, and that the letter of an operator does not change a statement. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/index.js';
 import { textsOf } from '../../../src/model/problems/assumption.js';
 import { theoremFromJson } from '../../../src/model/reader/json.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const define = (method: string, assumes: string[], claim: string, where: string[] = []) =>
   theoremFromJson({ method, assumes, claim, where });
@@ -13,8 +13,8 @@ function expectBound(method: string, assumes: string[], claim: string): readonly
   const theorem = define(method, assumes, claim);
   const { inferred } = theorem;
   expect([...inferred, ...theorem.reading()].join()).not.toMatch(/proximable|splittable|resolvable|minimizable/);
-  expect(check(theorem, { quick: true }).claims[0].verdict).toBe('holds');
-  expect(check(define(method, assumes, `${claim}/2`), { quick: true }).claims[0].verdict).toBe('violated');
+  expect(verdictWithoutSearch(theorem)).toBe('holds');
+  expect(verdictWithoutSearch(define(method, assumes, `${claim}/2`))).toBe('violated');
   return inferred;
 }
 

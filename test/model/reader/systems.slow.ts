@@ -1,7 +1,6 @@
 /** Tests methods that are systems of indexed equations: their values against plain loops, their readings and their errors. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { soleSymbol } from '../../../src/language/ir/formula.js';
 import { drawTestCase } from '../../../src/model/simulation/generateTestCase.js';
@@ -12,6 +11,7 @@ import { seededStreams } from '../../../src/numerics/random.js';
 import { formulasIn, tableRows } from '../../docs/pages.js';
 import { roundTripChanges } from '../../support/roundTrip.js';
 import { stated, type TestText } from '../../support/stated.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const tex = String.raw;
 const SMOOTH = ['smooth(L)', 'minimizer'];
@@ -268,7 +268,7 @@ it.each<[string, Partial<TestText>]>([
 });
 
 it('skips an iteration for a divisor that is 0 only at the start', () => {
-  const verdictOf = (claim: string) => check(stated({ ...BASE, claim }).theorem, { quick: true }).verdict;
+  const verdictOf = (claim: string) => verdictWithoutSearch(stated({ ...BASE, claim }).theorem);
   expect(verdictOf('f(x_k) - f(x_0) <= L*|x_0 - x*|^2/k')).toBe('holds');
   expect(verdictOf('f(x_k) - f(x_0) <= L*|x_0 - x*|^2/(k - 3) when k != 3')).toBe('violated');
 });
