@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { recordedPackages } from './bundledPackages.mjs';
 
 const NOTICES = 'THIRD_PARTY_NOTICES.md';
-const MARKER = '<!-- The rest is generated: npm run build program tools && node scripts/build/notices.mjs -->';
+const MARKER = '<!-- The rest is generated: npm run update -- reference -->';
 const FENCE = '```';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));

@@ -61,7 +61,7 @@ function formatPage(entry: string, text: string): string {
     .replaceAll('__namedParameters', '{ ... }');
   return [
     `# ${title}`,
-    `\`npm run reference\` generates this page from the docstrings of the exports of \`src/${entry}.ts\`.`,
+    `\`npm run update -- reference\` generates this page from the docstrings of the exports of \`src/${entry}.ts\`.`,
     escapeAsterisks(body),
   ].join('\n\n');
 }

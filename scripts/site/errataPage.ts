@@ -1,8 +1,10 @@
 /** Generates the page of errata from the `falseClaims` of the handbook. */
+
 import { library } from '../../src/api/handbook.js';
 import { citation } from '../../src/model/definitions/reference.js';
 import { specOf } from '../../src/model/reader/theorem.js';
 import type { ErratumSpec } from '../../src/model/reader/theoremSpec.js';
+import { falseClaimIds } from '../../theorems/index.generated.js';
 
 const INTRODUCTION = `# Errata
 
@@ -13,7 +15,7 @@ The authors have not been contacted. Each entry names the version that we read, 
 
 The statements use our symbols and the [formula language](formulas.md): k counts the iterations, \`gap\` is \`f(x_k) - f*\`, and \`Delta\` is the initial gap.
 The corrections are ours unless the entry says otherwise. They are derived by hand and tested, but not proved by machine.
-Each command refutes the statement as its entry gives it, and tests the correction if there is one. \`npm run reference\` generates this page from the [handbook](handbook.md).`;
+Each command refutes the statement as its entry gives it, and tests the correction if there is one. \`npm run update -- reference\` generates this page from the [handbook](handbook.md).`;
 
 const HEADINGS: Readonly<Record<ErratumSpec['kind'], string>> = {
   error: '## Errors\n\nThe bound or the method has to change.',
@@ -34,8 +36,8 @@ export interface Erratum extends ErratumSpec {
  */
 export function listErrata(): Erratum[] {
   const errata: Erratum[] = [];
-  for (const [id, theorem] of Object.entries(library.theorems)) {
-    for (const [claim, entry] of Object.entries(specOf(theorem)?.falseClaims ?? {})) {
+  for (const id of falseClaimIds) {
+    for (const [claim, entry] of Object.entries(specOf(library.theorems[id])?.falseClaims ?? {})) {
       const source = typeof entry === 'string' ? entry : entry.source;
       if (source.startsWith('folklore')) continue;
       if (typeof entry === 'string' || !entry.erratum)

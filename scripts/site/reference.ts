@@ -1,4 +1,4 @@
-/** `npm run reference [-- FOLDER]`: writes the generated pages of the reference, by default into docs/reference. */
+/** Writes the generated pages of the reference into the folder that is its argument, by default docs/reference. */
 import { join, resolve } from 'node:path';
 import { writeApiPages } from './apiPages.js';
 import { writeReferencePages } from './referencePages.js';

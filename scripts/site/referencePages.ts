@@ -12,11 +12,11 @@ export const MAIN = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.
 
 const CLI_INTRODUCTION = `# Commands
 
-\`npm run reference\` generates this page from the output of \`--help\` for every command. See also [Exit status and errors](exit-status.md).`;
+\`npm run update -- reference\` generates this page from the output of \`--help\` for every command. See also [Exit status and errors](exit-status.md).`;
 
 const BUILTINS_INTRODUCTION = `# Built-in names
 
-These are the names that a theorem can use without defining them. \`npm run reference\` generates this page from the output of \`boundlab builtins --json\`.
+These are the names that a theorem can use without defining them. \`npm run update -- reference\` generates this page from the output of \`boundlab builtins --json\`.
 Units in brackets are in terms of F (function value) and X (distance).
 
 | Names | Import from |
@@ -27,7 +27,7 @@ Units in brackets are in terms of F (function value) and X (distance).
 
 const SCHEMAS_INTRODUCTION = `# JSON Schemas
 
-Every JSON output and file format has a JSON Schema (draft 7). The package exports them as \`boundlab/schemas/check.json\` and so on, and \`npm run reference\` generates this page from them.
+Every JSON output and file format has a JSON Schema (draft 7). The package exports them as \`boundlab/schemas/check.json\` and so on, and \`npm run update -- reference\` generates this page from them.
 The files are in \`dist/schemas\` after \`npm run build package\`, and under \`/schemas/\` on the documentation site.
 
 A field with \`?\` may be missing. Ignore fields that you do not know: a later version may add some. Renaming or dropping a field needs a new value of \`schema\`, such as \`boundlab/verdict@3\`.`;

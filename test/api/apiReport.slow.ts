@@ -24,7 +24,7 @@ function describeExport({ name, symbol }: Export): string[] {
   return [`type ${name}`, ...properties.map(describeProperty)];
 }
 
-it('has the API of the committed report (`npm run api-report` updates it)', async () => {
+it('has the API of the committed report (`npm run update -- reference` updates it)', async () => {
   const sections = ENTRY_POINTS.map(({ name, exports }) => {
     const lines = CATALOGUES.includes(name)
       ? exports.map((exported) => exported.name)

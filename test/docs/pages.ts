@@ -23,8 +23,9 @@ export const SITE_PAGES = pagesIn('docs').filter(isCommitted).sort();
 export const listedPages = (): string[] =>
   [...read('docs/index.md').matchAll(/^- \[.*?\]\((.*?)\)/gm)].map(([, path]) => path);
 
-/** Tests whether `npm run reference` wrote this text. */
-export const isGenerated = (page: string): boolean => page.includes('`npm run reference` generates this page');
+/** Tests whether `npm run update -- reference` wrote this text. */
+export const isGenerated = (page: string): boolean =>
+  page.includes('`npm run update -- reference` generates this page');
 
 /** Returns the code blocks of the tutorials and how-to guides that have this language and a file name. */
 export const exampleFiles = (language: string): { name: string; text: string }[] =>

@@ -14,11 +14,13 @@ import { drawTestCase } from '../../src/model/simulation/generateTestCase.js';
 import { theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { scenarioCombinations } from '../../src/model/simulation/scenarioCombinations.js';
 import { TestRunner } from '../../src/model/simulation/testRunner.js';
+import { firstClaim } from '../../src/web/data/data.js';
+import { claimEntries } from '../../src/web/data/theoremEntry.js';
 import { library } from '../support/library.js';
-import { convergenceClaim, killsAutomaticMutants } from '../support/trivialBound.js';
+import { selectedIds as ids } from '../support/selection.js';
+import { convergenceClaim, killsAutomaticMutants, PROGRESS_ADVICE } from '../support/trivialBound.js';
 
 const { theorems, works } = library;
-const ids = Object.keys(theorems);
 const core = ids.filter((id) => theorems[id].tier === 'core');
 
 const trueClaims = ({
@@ -32,10 +34,16 @@ const trueClaims = ({
 ];
 const standings = ids.flatMap((id) => trueClaims(theorems[id]).map((claim) => ({ id, ...claim })));
 
+function expectNone(offenders: readonly { readonly id: string }[], advice: string): void {
+  const names = [...new Set(offenders.map(({ id }) => id))];
+  expect(names, `${names.join(', ')}: ${advice}`).toEqual([]);
+}
+
 it('can typeset the formulas of every summary', () => {
   for (const id of ids) {
+    expect(theorems[id].summary, `${id}: Add a summary.`).toBeDefined();
     const parts = theorems[id].summary!.split('$');
-    expect(parts.length % 2, `${id}: a dollar sign is missing`).toBe(1);
+    expect(parts.length % 2, `${id}: Add the missing dollar sign.`).toBe(1);
     for (const latex of parts.filter((_, i) => i % 2 === 1)) expect(() => mathml(latex), id).not.toThrow();
   }
 });
@@ -59,37 +67,39 @@ it('states each core theorem before its evidence', () => {
       const fields = Object.keys(part);
       const statementEnd = fields.findLastIndex((field) => statement.includes(field));
       const misplaced = fields.slice(0, statementEnd).filter((field) => evidence.includes(field));
-      expect(misplaced, `${id}: move these fields below the statement`).toEqual([]);
+      expect(misplaced, `${id}: Move ${misplaced.join(', ')} below the statement.`).toEqual([]);
     }
   }
 });
 
 describe('the standing of a claim', () => {
   it('is declared unless the claim has a proof', () => {
-    expect(standings.filter(({ standing, proof }) => !standing && !proof).map(({ id }) => id)).toEqual([]);
+    const undeclared = standings.filter(({ standing, proof }) => !standing && !proof);
+    expectNone(undeclared, 'Give each claim a `standing` or a `proof`.');
   });
 
   it('is published, derived or proved for at least one claim of each theorem', () => {
     const supported = standings.filter(({ standing, proof }) => proof || (standing && standing.kind !== 'conjectured'));
     const unsupported = ids.filter((id) => !supported.some((claim) => claim.id === id));
-    expect(unsupported, 'See "The standing of each claim" in docs/how-to/add-to-the-handbook.md').toEqual([]);
+    expect(unsupported, `${unsupported.join(', ')}: Cite, derive or prove a claim.`).toEqual([]);
   });
 
   it('is declared for the first claim of a core theorem, even with a proof', () => {
     const firstClaims = core.flatMap((id) => standings.find((claim) => claim.id === id) ?? []);
-    expect(firstClaims.filter(({ standing }) => !standing).map(({ id }) => id)).toEqual([]);
+    const undeclared = firstClaims.filter(({ standing }) => !standing);
+    expectNone(undeclared, 'Give the first claim a `standing`.');
   });
 
   it('is not "conjectured" if the claim has a proof', () => {
     const proved = standings.filter(({ standing, proof }) => standing?.kind === 'conjectured' && proof);
-    expect(proved.map(({ id }) => id)).toEqual([]);
+    expectNone(proved, 'Change the `standing` of the proved claim.');
   });
 
   it("cites one of the theorem's sources if the claim is published", () => {
     for (const { id, standing } of standings) {
       if (standing?.kind !== 'published') continue;
       const keys = theorems[id].sources.flatMap((source) => citation(source, works).key ?? []);
-      expect(keys, id).toContain(citation(standing.source, works).key);
+      expect(keys, `${id}: Add ${standing.source} to its \`source\`.`).toContain(citation(standing.source, works).key);
     }
   });
 
@@ -99,14 +109,42 @@ describe('the standing of a claim', () => {
     for (const { id, standing } of standings) {
       if (standing?.kind !== 'derived') continue;
       for (const [, anchor] of standing.derivation.matchAll(/derivations\.md#?([\w-]*)/g))
-        expect(anchors, id).toContain(anchor);
+        expect(anchors, `${id}: Write the section "${anchor}", or correct the link.`).toContain(anchor);
+    }
+  });
+});
+
+describe('the page', () => {
+  const input = { version: '0', seed: 1, level: 'default', library, verdicts: new Map() };
+  const texts = ids.map((id) => ({ id, claims: claimEntries(id, theorems[id], undefined, input) }));
+
+  it('describes the claim and the symbols of every theorem', () => {
+    for (const { id, claims } of texts) {
+      expect(claims.length, id).toBe(library.theorems[id].claims.length);
+      for (const { symbols, terms } of claims) {
+        for (const { math } of terms) expect(math).toMatch(/^<math.*<\/math>$/s);
+        const unknown = symbols
+          .filter(({ description, meaning }) => !description && !meaning)
+          .map(({ symbol }) => symbol);
+        expect(unknown, `${id}: Describe ${unknown.join(', ')}.`).toEqual([]);
+      }
+    }
+  });
+
+  it('gives every theorem a statement and an argument of at most four lines', () => {
+    for (const { id, claims } of texts) {
+      const { sentence, why, idea } = claims[firstClaim(claims)];
+      expect(sentence[0]?.html ?? 'Given', `${id}: Add a \`setting\`.`).not.toMatch(/^Given/);
+      expect([1, 2, 3, 4], `${id}: Add a \`proofIdea\` of at most four sentences.`).toContain(
+        (why?.lines ?? idea)?.length,
+      );
     }
   });
 });
 
 /** Few sampled runs: this test looks for violations, and does not establish that a claim holds. */
 const EFFORT = { ...effortOf({ runs: 64 }), runs: 2, paths: 300, sampled: 1 };
-const HINT = 'See "Tests that are able to fail" in docs/how-to/add-to-the-handbook.md';
+const NOISE_ADVICE = "Define a noise scenario with needs: 'finite-sum' that satisfies the assumptions.";
 
 const withMethod = core.filter((id) => theorems[id].method);
 
@@ -116,7 +154,7 @@ describe.each(withMethod)('%s', (id) => {
 
   it('kills both automatic mutants in named test cases', () => {
     const passes = !convergenceClaim(underTest) || killsAutomaticMutants(underTest);
-    expect(passes, HINT).toBe(true);
+    expect(passes, PROGRESS_ADVICE).toBe(true);
   });
 
   if (hasFact(assumptions, 'unbiased'))
@@ -128,13 +166,13 @@ describe.each(withMethod)('%s', (id) => {
       const setting = sampled.find(
         ({ name }) => !(hasFact(assumptions, 'doubly-stochastic') && name.startsWith('data/')),
       );
-      expect(setting, HINT).toBeDefined();
+      expect(setting, NOISE_ADVICE).toBeDefined();
       if (!setting) return;
       const pool = [
         { testCase: drawTestCase(underTest, setting, 1, 0), scenario: setting.name, origin: 'drawn' as const },
       ];
       const runner = new TestRunner(underTest, 1, EFFORT);
       for (const claim of claims.filter(({ expected }) => expected === 'holds'))
-        expect(testClaim(runner, claim, pool).verdict).not.toBe('violated');
+        expect(testClaim(runner, claim, pool).verdict, `Find the cause on ${setting.name}.`).not.toBe('violated');
     });
 });

@@ -3,7 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { trustedDemo } from '../../src/api/experiments/declaredDemos.js';
 import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
-import { isMethodRow, listFindings, selectRows } from '../../src/api/survey/rows.js';
+import { isMethodRow, listFindings } from '../../src/api/survey/rows.js';
 import { on } from '../../src/index.js';
 import { mean, tabulate } from '../../src/math.js';
 import * as scenarios from '../../src/scenarios.js';
@@ -11,23 +11,27 @@ import { storedResults } from '../../src/web/data/storedSurvey.js';
 import { auditProblems } from '../engines/reproduce/auditProblems.js';
 import { expectClose, sides } from '../support/claimSides.js';
 import { library } from '../support/library.js';
+import { itInSuite, selectedRows } from '../support/selection.js';
 
 const { theorems } = library;
 
-const ofMethodsAndGeneralization = selectRows([])
+const ofMethodsAndGeneralization = selectedRows
   .filter((row) => isMethodRow(row) || row === 'generalization')
   .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })));
 
-it('has an ablation for each of the 21 methods of the surveys', () => {
-  expect(new Set(ofMethodsAndGeneralization.map(({ row }) => row).filter(isMethodRow)).size).toBeGreaterThanOrEqual(21);
+/** The methods that have rates, but no ablation. */
+const WITHOUT_FINDING = ['barzilai-borwein', 'conjugate-gradient', 'natural-gradient', 'variance-reduction'];
+
+it.each(selectedRows.filter((row) => isMethodRow(row) && !WITHOUT_FINDING.includes(row)))('%s has a finding', (row) => {
+  expect(listFindings(row), 'Add an experiment with an ablation to `findings`.').not.toEqual([]);
 });
 
-const topicsWithoutAblation = selectRows([])
+const topicsWithoutAblation = selectedRows
   .filter((row) => !isMethodRow(row))
   .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })))
   .filter(({ ablation }) => ablation === undefined);
 
-it.each([
+itInSuite.each([
   'dynamical-isometry',
   'residual-networks',
   'spectral-normalization',
@@ -43,13 +47,15 @@ it.each([
 
 describe.each([...ofMethodsAndGeneralization, ...topicsWithoutAblation])('$row: $label', (experiment) => {
   it('has texts that fit a figure', () => {
-    expect(experiment.headline.length).toBeLessThanOrEqual(60);
-    expect(experiment.caveat).not.toBe('');
-    if (experiment.ablation) expect(experiment.ablation.length).toBeLessThanOrEqual(16);
+    expect(experiment.headline.length, 'Shorten the headline').toBeLessThanOrEqual(60);
+    expect(experiment.caveat, 'Add a `caveat`.').not.toBe('');
+    if (experiment.ablation)
+      expect(experiment.ablation.length, 'Shorten the name of the ablation').toBeLessThanOrEqual(16);
     for (const { label, ...demo } of [experiment, ...(experiment.others ?? [])]) {
-      expect(label.length).toBeLessThanOrEqual(16);
-      for (const axis of [demo.xLabel, demo.yLabel]) expect(axis).toMatch(/^[a-z ]{1,26}$/);
-      expect(demo.note).toBeDefined();
+      expect(label.length, 'Shorten the label').toBeLessThanOrEqual(16);
+      for (const axis of [demo.xLabel, demo.yLabel])
+        expect(axis, 'Name both axes in at most 26 lowercase letters.').toMatch(/^[a-z ]{1,26}$/);
+      expect(demo.note, 'Describe the setup in `note`.').toBeDefined();
     }
   });
 
@@ -58,11 +64,14 @@ describe.each([...ofMethodsAndGeneralization, ...topicsWithoutAblation])('$row: 
   it('has the expected status, with complete curves', () => {
     const result = storedResults.experiments[experiment.row].find(({ headline }) => headline === experiment.headline)!;
     const isSeparation = experiment.ablation !== undefined && experiment.row !== 'al-dsgd';
-    expect(result.status).toBe(isSeparation ? 'separated' : 'measured');
+    expect(result.status, 'Choose a problem on which only the ablation exceeds the bound').toBe(
+      isSeparation ? 'separated' : 'measured',
+    );
     for (const control of result.controls) expect(control.points).toHaveLength(result.points.length);
     for (const { points } of [result, ...result.others]) {
-      expect(points.length).toBeGreaterThanOrEqual(5);
-      if (result.yScale !== 'linear') for (const { measured } of points) expect(measured).toBeGreaterThan(0);
+      expect(points.length, 'Lengthen the sweep').toBeGreaterThanOrEqual(5);
+      if (result.yScale !== 'linear')
+        for (const { measured } of points) expect(measured, "Set yScale: 'linear'.").toBeGreaterThan(0);
     }
   });
 });
@@ -73,7 +82,7 @@ describe('an experiment with settles', () => {
   const parameters = { eta: 0.02, alpha: 0.2, beta: 0.9, p: 1 };
   const demo = { without: 'pull', on: on(problem, parameters, { T: 64 }), settles: true };
 
-  it('averages the left side over the second half of a run', () => {
+  itInSuite('averages the left side over the second half of a run', () => {
     const [{ measured }] = reproduceTheorem(id, { demo: { ...demo, sweep: { p: [1, 4] } } }).points;
     const secondHalf = tabulate(
       33,
@@ -82,7 +91,7 @@ describe('an experiment with settles', () => {
     expectClose(measured!, mean(secondHalf));
   });
 
-  it('rejects a sweep over k', () => {
+  itInSuite('rejects a sweep over k', () => {
     expect(() => reproduceTheorem(id, { demo: { ...demo, sweep: { k: [1, 64] } } })).toThrow(
       /settles needs one complete run/,
     );

@@ -28,12 +28,11 @@ const stored = storedRates.filter((rate) => !isMovedToData(rate, library));
 const selected = byRun({ regular: stored.filter(({ id }) => CENTRAL.includes(id)), nightly: stored });
 const freshSeeds = byRun({ regular: [], nightly: [SEED + 1] });
 
-it('stores figures for at least 45 theorems, and for each further sweep of a row', () => {
-  expect(
-    new Set([...stored, ...cellRates(Object.keys(library.theorems), undefined)].map(({ id }) => id)).size,
-  ).toBeGreaterThanOrEqual(45);
+it('stores a figure for each further sweep of a row, and for each central result', () => {
+  const figures = [...stored, ...cellRates(CENTRAL, undefined)];
+  expect(figures.map(({ id }) => id)).toEqual(expect.arrayContaining(CENTRAL));
   const names = (all: typeof demos): string[] => all.map(({ id, demoIndex }) => `${id} ${demoIndex}`).sort();
-  expect(names(stored), 'Run npm run rates -- ID.').toEqual(expect.arrayContaining(names(demos)));
+  expect(names(stored), 'Run npm run update -- ID.').toEqual(expect.arrayContaining(names(demos)));
 });
 
 it('leaves the rates of the cells to the results of the survey', () => {

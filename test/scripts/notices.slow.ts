@@ -9,7 +9,7 @@ const notices = read('THIRD_PARTY_NOTICES.md');
 
 it('matches the packages of the current build', () => {
   const generated = execFileSync(process.execPath, [SCRIPT, '--print'], { encoding: 'utf8' });
-  expect(notices, 'run node scripts/build/notices.mjs').toBe(generated);
+  expect(notices, 'Run npm run update -- reference.').toBe(generated);
 });
 
 const DIRECT = ['ml-matrix', 'fast-check', 'minisearch', 'katex', 'preact', '@babel/parser'];

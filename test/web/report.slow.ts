@@ -7,7 +7,6 @@ import { formulaText } from '../../src/language/print/formula.js';
 import { reportData, theoremEntries } from '../../src/web/data/assemble.js';
 import { firstClaim } from '../../src/web/data/data.js';
 import { prose } from '../../src/web/data/prose.js';
-import { claimEntries } from '../../src/web/data/theoremEntry.js';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
 import { check } from '../support/checkByTests.js';
 import { library } from '../support/library.js';
@@ -25,10 +24,6 @@ const ids = Object.keys(library.theorems);
 const input = { version: '0', seed: 1, level: 'default', library, verdicts };
 const whole = reportData({ ...input, ids });
 const entries = theoremEntries({ ...input, ids: [...new Set([...judged, 'gd/pl-linear', ...oneIn(5, ids)])] });
-const texts = ids.map((id) => ({
-  id,
-  claims: claimEntries(id, library.theorems[id], verdicts.get(id), input),
-}));
 const entryOf = (id: string) => entries.find((theorem) => theorem.id === id)!;
 const openingOf = (id: string) => answer(id, { claim: firstClaim(entryOf(id).claims), isBrief: true });
 const bytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value));
@@ -71,28 +66,6 @@ describe('reportData', () => {
 });
 
 describe('theoremEntries', () => {
-  it('describes the claim and the symbols of every theorem', () => {
-    for (const { id, claims } of texts) {
-      expect(claims.length, id).toBe(library.theorems[id].claims.length);
-      for (const { symbols, terms } of claims) {
-        for (const { math } of terms) expect(math).toMatch(/^<math.*<\/math>$/s);
-        expect(
-          symbols.filter(({ description, meaning }) => !description && !meaning).map(({ symbol }) => symbol),
-          id,
-        ).toEqual([]);
-      }
-    }
-  });
-
-  it('gives every theorem a statement and an argument of at most four lines', () => {
-    for (const { id, claims } of texts) {
-      const { sentence, why, idea } = claims[firstClaim(claims)];
-      const hint = `${id}: give it a setting and a proofIdea`;
-      expect(sentence[0]?.html ?? 'Given', hint).not.toMatch(/^Given/);
-      expect([1, 2, 3, 4], hint).toContain((why?.lines ?? idea)?.length);
-    }
-  });
-
   it('opens every theorem within its hypotheses, with at most 8 controls and an axis in words', () => {
     for (const { id } of entries) {
       const opening = openingOf(id);

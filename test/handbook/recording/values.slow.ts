@@ -6,6 +6,6 @@ import { type RecordedCase, recordValues } from './values.js';
 
 const recorded = readRecording<RecordedCase[]>('values');
 
-it.each(Object.keys(library.theorems))('%s has the recorded values (see `npm run recording`)', (id) => {
+it.each(Object.keys(library.theorems))('%s has the recorded values (see `npm run update -- ID`)', (id) => {
   expect(differences(recorded.get(id), recordValues(id, recorded.get(id)))).toEqual([]);
 });
