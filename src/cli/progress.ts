@@ -44,6 +44,7 @@ function bar(total: number): Progress {
   const started = performance.now();
   let count = 0;
   let last = '';
+  let hasStopped = false;
   let drawnAt = started;
   const draw = (fraction = 0): void => {
     drawnAt = performance.now();
@@ -66,10 +67,11 @@ function bar(total: number): Progress {
     },
     note(line) {
       stderr().write(`\r\u001b[K${line}\n`);
-      draw();
+      if (!hasStopped) draw();
     },
     clear: () => stderr().write('\r\u001b[K'),
     stop() {
+      hasStopped = true;
       clearInterval(timer);
       stderr().write('\r\u001b[K');
     },
