@@ -1,12 +1,22 @@
 /** Tests `npm run update`. It runs in a copy of the repository, since it writes files. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { ROW_RULES, THEOREM_RULES } from '../../scripts/results/admission.js';
 import { COLUMNS, withCurrentList } from '../../scripts/results/generatedFiles.js';
 import { select } from '../../scripts/results/selection.js';
-import { emptyFolder } from '../cli/boundlab.js';
 import { read } from '../docs/pages.js';
 import { IS_POSIX } from '../support/platform.js';
 
@@ -35,7 +45,7 @@ describe.runIf(IS_POSIX)('the theorem of CONTRIBUTING.md', { timeout: 300_000 },
   const id = 'gd/contracts-squared';
   const [, source] = /```ts contracts-squared.ts\n(.*?)```/s.exec(read('CONTRIBUTING.md'))!;
   const recording = 'test/handbook/recording/verdicts.jsonl';
-  const folder = emptyFolder();
+  const folder = mkdtempSync(join(tmpdir(), 'boundlab-update-'));
   const file = join(folder, `theorems/${id}.ts`);
   const recorded = (): string => readFileSync(join(folder, recording), 'utf8');
   const update = (name: string) => spawnSync('npm', ['run', '-s', 'update', name], { cwd: folder, encoding: 'utf8' });
@@ -48,6 +58,7 @@ describe.runIf(IS_POSIX)('the theorem of CONTRIBUTING.md', { timeout: 300_000 },
     mkdirSync(join(folder, 'node_modules'));
     for (const name of listVisible('node_modules'))
       symlinkSync(resolve('node_modules', name), join(folder, 'node_modules', name));
+    return () => rmSync(folder, { recursive: true });
   });
 
   it('is an unknown name until it has a file', () => {
