@@ -1,6 +1,7 @@
 /** The survey's results on neural networks and on training. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { measureTopic } from './rates.js';
 import { testResults } from './results.js';
 
 type Bound = (depth: number, constants: { largestWeight: number }) => number;
@@ -35,6 +36,12 @@ describe('a chain of sigmoid units', () => {
     const falseBound: Bound = (depth, { largestWeight }) => (largestWeight / 8) ** depth;
     await expect(async () => await fc.assert(staysBelow(falseBound))).rejects.toThrow('Property failed');
   });
+});
+
+it('measures a noise floor that is inversely proportional to the batch size', () => {
+  const { fitted, boundSlope } = measureTopic('batch-size', { M: [1, 100] });
+  expect(fitted).toBeCloseTo(-1, 1);
+  expect(boundSlope).toBeCloseTo(-1, 2);
 });
 
 testResults('networks', [
