@@ -61,4 +61,13 @@ it.each([
     ({ outcomes }) => (total += value ** power / outcomes),
   );
   expect(total).toBeCloseTo(expected, 13);
+
+  // Streams without a history select the estimators of sampled runs, which must have the same mean.
+  let sampledTotal = 0;
+  enumeratePaths(
+    1000,
+    (streams) => (value = Number(prepared.run({ of: streams.of.bind(streams) }).rows.at(-1)![symbol])),
+    ({ outcomes }) => (sampledTotal += value ** power / outcomes),
+  );
+  expect(sampledTotal).toBeCloseTo(expected, 13);
 });

@@ -1,0 +1,85 @@
+/** Runs whole experiments on f(x) = x^2/2 from x_0 = 1, where the iterates have closed forms. */
+import { describe, expect, it } from 'vitest';
+import { on, Problem, reproduce, run, theorem } from '../../../src/index.js';
+import type { DemoSpec } from '../../../src/model/reader/demoSpec.js';
+import { quadratic } from '../../../src/scenarios.js';
+import { measureRate } from './measureRate.js';
+
+const PARABOLA = quadratic({ spectrum: [1], start: [1] });
+/** x_k = 1/(k + 1) */
+const HARMONIC = 'x+ = x - h*∇f(x)/(L*(k + 2))';
+/** x_k = (1 - h)^k */
+const GEOMETRIC = 'x+ = x - h*∇f(x)/L';
+
+const stated = (method: string, claim: string, demo?: DemoSpec) =>
+  theorem({ assumes: ['smooth(L)', 'convex', 'minimizer'], method, parameters: { h: '(0, 1]' }, claim, demo });
+
+function measure(method: string, claim: string, changes: Partial<DemoSpec> = {}) {
+  const demo: DemoSpec = { on: on(PARABOLA, { h: 1 }), sweep: { k: [10, 1e4] }, ...changes };
+  return measureRate(stated(method, claim, demo));
+}
+
+it.each(['k', 'T'])('records and fits both sides in a sweep of %s', (swept) => {
+  const result = measure(HARMONIC, 'dist <= D/sqrt(k + 1)', { sweep: { [swept]: [10, 1e4] } });
+  expect(result).toMatchObject({ status: 'faster', initial: 1, vacuous: false });
+  expect(result.fitted).toBeCloseTo(-1, 2);
+  expect(result.boundSlope).toBeCloseTo(-0.5, 2);
+  for (const { x, measured, bound } of result.points) {
+    expect(measured).toBeCloseTo(1 / (x + 1), 12);
+    expect(bound).toBeCloseTo(1 / Math.sqrt(x + 1), 12);
+  }
+  const stopped = result.controls.find(({ name }) => name === 'stopped at k = 10')!;
+  expect(stopped.points.at(-1)!.measured).toBeCloseTo(1 / 11, 12);
+});
+
+it.each([
+  ['1.001*D/(k + 1)', { status: 'same rate' }],
+  ['2*D/(k + 13)', { status: 'bound exceeded' }],
+  ['1e5*D/(k + 1)^2', { status: 'inconclusive' }],
+  ['9900*D/(k + 1)', { vacuous: false }],
+  ['10100*D/(k + 1)', { vacuous: true }],
+])('compares the distance 1/(k + 1) with %s', (bound, expected) => {
+  expect(measure(HARMONIC, `dist <= ${bound}`)).toMatchObject(expected);
+});
+
+it('counts the iterations that the run and the bound need to reach a target', () => {
+  const { points } = measure(GEOMETRIC, 'dist <= (1 - h/2)^k*D', {
+    on: PARABOLA,
+    sweep: { h: [0.5, 0.1] },
+    stepsTo: 0.1,
+  });
+  const stepsWith = (h: number): number => Math.ceil(Math.log(0.1) / Math.log(1 - h));
+  for (const { x, measured, bound } of points) expect([measured, bound]).toEqual([stepsWith(x), stepsWith(x / 2)]);
+});
+
+it('exposes a finished sum that is divided by k', () => {
+  const { caveat } = measure(GEOMETRIC, 'meanGradSquared <= 2*L*Delta/k when k >= 1');
+  expect(caveat).toBe('the control "stopped at k = 10" has the same slope');
+});
+
+it('notices a small excess at the last point only', () => {
+  expect(measure(HARMONIC, 'dist <= 20.9*D/(k + 1)^2', { sweep: { k: [1, 20] } }).status).toBe('bound exceeded');
+});
+
+describe('a run on a given problem', () => {
+  const problem = Problem.fromScenario('strongly-convex/quadratic', { spectrum: [3], start: [1] });
+  const harmonic = (claim: string) => stated(HARMONIC, claim).at({ h: 1 });
+
+  it.each([
+    [9.01, 'within bound'],
+    [8.99, 'bound exceeded'],
+  ])('calls 1/(k + 1) against %d/(k + 1)^2 up to k = 8 "%s"', (factor, status) => {
+    const { curves } = run(harmonic(`dist <= ${factor}*D/(k + 1)^2`), { on: problem, steps: 8 });
+    expect(curves[0].status).toBe(status);
+  });
+
+  it.each(['dist <= 2*D/(k + 1)', 'distSquared <= 4*D^2/(k + 1)^2'])('converts %s to a bound on the gap', (claim) => {
+    const { rows } = run(harmonic(claim), { on: problem, steps: 4, measure: 'gap' });
+    expect(rows.at(-1)).toMatchObject({ value: expect.closeTo(1.5 / 25, 12), bound: expect.closeTo(6 / 25, 12) });
+  });
+
+  it('fits the slopes of both sides', () => {
+    const { curves } = reproduce(harmonic('dist <= D/sqrt(k + 1)'), { on: problem, sweep: { T: [10, 1e4] } });
+    expect(curves[0]).toMatchObject({ fitted: expect.closeTo(-1, 2), boundSlope: expect.closeTo(-0.5, 2) });
+  });
+});
