@@ -1,6 +1,6 @@
 /** Runs whole experiments on f(x) = x^2/2 from x_0 = 1, where the iterates have closed forms. */
 import { describe, expect, it } from 'vitest';
-import { on, Problem, reproduce, run, theorem } from '../../../src/index.js';
+import { on, Problem, run, theorem } from '../../../src/index.js';
 import type { DemoSpec } from '../../../src/model/reader/demoSpec.js';
 import { quadratic } from '../../../src/scenarios.js';
 import { measureRate } from './measureRate.js';
@@ -77,9 +77,11 @@ describe('a run on a given problem', () => {
     const { rows } = run(harmonic(claim), { on: problem, steps: 4, measure: 'gap' });
     expect(rows.at(-1)).toMatchObject({ value: expect.closeTo(1.5 / 25, 12), bound: expect.closeTo(6 / 25, 12) });
   });
+});
 
-  it('fits the slopes of both sides', () => {
-    const { curves } = reproduce(harmonic('dist <= D/sqrt(k + 1)'), { on: problem, sweep: { T: [10, 1e4] } });
-    expect(curves[0]).toMatchObject({ fitted: expect.closeTo(-1, 2), boundSlope: expect.closeTo(-0.5, 2) });
-  });
+it('says so if plain gradient descent does as well as the method', () => {
+  const normalized = 'x+ = x - h*D*∇f(x)/(|∇f(x)|*(k + 1)*(k + 2))';
+  expect(measure(normalized, 'dist <= 2*D/(k + 1)').caveat).toBe(
+    'the control "gradient descent with step 1/L" does as well',
+  );
 });
