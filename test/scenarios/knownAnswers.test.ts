@@ -4,6 +4,7 @@ import { certifyModel } from '../../src/engines/data/constants.js';
 import { datasetFromArrays } from '../../src/engines/data/dataset.js';
 import { buildModel, type ModelOptions } from '../../src/engines/data/model.js';
 import { certifyWorkers } from '../../src/engines/data/workers.js';
+import { BATCH_SIZE, dataProblem, population } from '../../src/engines/reproduce/dataProblem.js';
 import { miniBatches } from '../../src/engines/reproduce/miniBatches.js';
 import { addScaled, mean, norm, tabulate } from '../../src/math.js';
 import { diagonalQuadratic } from '../../src/model/problems/functions/diagonalQuadratic.js';
@@ -112,5 +113,22 @@ describe('a linear model with one feature', () => {
       'variance-at-minimizer': [about(16)],
       'component-minima': [about(2)],
     });
+  });
+});
+
+it('has the constants of multinomial logistic regression (Böhning 1992)', () => {
+  // The second moment of the rows is diag(4.5, 8).
+  const data = { title: 'two rows', rows: [Float64Array.of(3, 0), Float64Array.of(0, 4)], labels: [0, 1], classes: 2 };
+  const { objective, noise } = dataProblem(data, 'logistic');
+  const problem = objective.scenario.build({}) as Problem;
+  const largestGradient = [about(4 * Math.SQRT2)];
+  expect(problem.facts).toMatchObject({ smooth: [about(4)], lipschitz: [about(5)] });
+  expect(noise.scenario.build({}, problem).facts).toMatchObject({
+    'bounded-variance': [about(25 / BATCH_SIZE)],
+    'surely-bounded-gradient': largestGradient,
+  });
+  expect(population(data, 'logistic').scenario.build({}).facts).toMatchObject({
+    'smooth@each': [about(8)],
+    'lipschitz@each': largestGradient,
   });
 });

@@ -85,3 +85,23 @@ it('says so if plain gradient descent does as well as the method', () => {
     'the control "gradient descent with step 1/L" does as well',
   );
 });
+
+it.each([
+  [3.001, 'measured'],
+  [2.999, 'bound exceeded'],
+])('calls observed runs of 1, 2 and 3 with the bound %d "%s"', (bound, status) => {
+  let count = 0;
+  const observe: DemoSpec['observe'] = (sizes) => {
+    count++;
+    return { method: sizes.map((m) => count / m), bound: sizes.map((m) => bound / m) };
+  };
+  const result = measureRate(stated(HARMONIC, 'dist <= D', { observe, sweep: { m: [1, 1000] }, runs: 3 }));
+  expect(result).toMatchObject({ status, fitted: expect.closeTo(-1, 9) });
+  expect(result.points[0].measured).toBe(2);
+});
+
+it('counts both gradients of an iteration', () => {
+  const problem = Problem.fromData([[1], [2], [3]], [1, 0, 2], { loss: 'squared' });
+  const extragradient = stated('x+ = x - h*∇f(x - h*∇f(x)/L)/L', 'dist <= D').at({ h: 0.5 });
+  expect(run(extragradient, { on: problem, steps: 4 }).rows.at(-1)).toMatchObject({ gradients: 24, passes: 8 });
+});

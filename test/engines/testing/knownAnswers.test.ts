@@ -3,6 +3,7 @@
  * from x_0 = 2 with random signs, x_1 is 0.5 or 1.5, and x_2 is -0.25, 0.25, 0.75 or 1.25.
  */
 import { describe, expect, it } from 'vitest';
+import { computation } from '../../../src/api/definers.js';
 import { RatioMeter } from '../../../src/engines/testing/scaling/ratio.js';
 import { testClaim } from '../../../src/engines/testing/testClaim.js';
 import { type CaseInput, on } from '../../../src/model/definitions/caseSpec.js';
@@ -49,6 +50,8 @@ describe.each<[claim: string, value: number, margin: number, input: CaseInput]>(
   ['E[gradSquared] <= # when k >= 2', 9 / 16 + 25 / 256, EXACT, PLANE],
   ['P[dist <= 1.249] >= # when k >= 2', 0.75, -EXACT, SIGNS],
   ['P[dist <= 0.6] >= # when k >= 1', 0.5, -EXACT, SIGNS],
+  ['P[for all k: dist*k^2 >= 0.6*k] >= #', 0.25, -EXACT, SIGNS],
+  ['E_k[|x_{k+1}|^2] <= |x_k|^2/4 + #', 0.25, 10 * EXACT, SIGNS],
   // These are sampled. |x_1| is folded normal, with the mean erf(sqrt(2)) + exp(-2)/sqrt(2*pi).
   ['E[dist] <= # when k >= 1', 1.00849, 0.06, NORMAL],
   ['P[dist <= 1] >= # when k >= 1', 0.49997, -0.08, NORMAL],
@@ -81,4 +84,25 @@ it.each([
   expect(Math.abs(value - expected)).toBeLessThanOrEqual(3 * error);
   expect(value - low).toBeCloseTo(2 * error, 3);
   expect(high - value).toBeCloseTo(2 * error, 3);
+});
+
+it('does not pass a mean that is within the resolution, but seven standard errors above its bound', () => {
+  // x_1 has the mean 1, and in 256 runs a standard error of about 0.001.
+  const { underTest, entries, claim } = setUp(
+    'E[dist] <= 0.993 when k >= 1',
+    on(PARABOLA, gaussian({ sigma2: 0.001 }), { T: 1 }),
+  );
+  const runner = new TestRunner(underTest, 1, { ...effortOf({}), cap: 256, reserve: 256, utmost: 256 });
+  expect(testClaim(runner, claim, entries)).toMatchObject({ verdict: 'inconclusive', hasExcess: true });
+});
+
+it.each([
+  ['holds', 1.000002],
+  ['inconclusive', 0.9999995],
+  ['violated', 0.999998],
+])('gives %s for a value 1 in float64 and the bound %d', (verdict, bound) => {
+  const underTest = stated({ computation: computation({ run: () => ({ size: 1 }) }), claim: `size <= ${bound}` });
+  const { theorem } = underTest;
+  const entries = caseEntries(underTest, [theorem.readCase(on({}), 'test')]);
+  expect(testClaim(new TestRunner(underTest, 1, effortOf({})), theorem.claims[0], entries).verdict).toBe(verdict);
 });
