@@ -228,4 +228,78 @@ const ONCE_MISSED: readonly Bug[] = [
   },
 ];
 
-export const BUGS = [...OF_EACH_METHOD, ...ONCE_MISSED];
+/** Bugs in shared code that make passing easier. Written without seeing the tests. */
+const OF_SHARED_CODE: readonly Bug[] = [
+  {
+    row: 'sgd',
+    fault: 'tests the mean excess against the standard deviation, not the standard error',
+    file: 'src/engines/reproduce/fit.ts',
+    correct: 'Math.sqrt(variance(means) / (groups - 1))',
+    wrong: 'Math.sqrt(variance(means))',
+  },
+  {
+    row: 'gd',
+    fault: 'counts a slower rate as faster in a decreasing sweep',
+    file: 'src/engines/reproduce/rules.ts',
+    correct: '(slope - other) * Math.sign(points.at(-1)!.x - points[0].x);',
+    wrong: '(slope - other) * Math.sign(points.at(-1)!.x);',
+  },
+  {
+    row: 'sgd',
+    fault: 'shrinks the skewness correction by n instead of its root',
+    file: 'src/engines/testing/statistics/limits.ts',
+    correct: 'skewness / Math.sqrt(n);',
+    wrong: 'skewness / n;',
+  },
+  {
+    row: 'sgd',
+    fault: 'excuses every undecided cell once one cell is decided',
+    file: 'src/engines/testing/statistics/sequentialTest.ts',
+    correct: '!(isNegligible && isAnyDecided)',
+    wrong: '!(isNegligible || isAnyDecided)',
+  },
+  {
+    row: 'sgd',
+    fault: 'replaces earlier samples by zeros when the buffer grows',
+    file: 'src/engines/testing/statistics/sampledMean.ts',
+    correct: 'longer.set(this.stored);',
+    wrong: 'longer.set(this.stored.subarray(0, 64));',
+  },
+  {
+    row: 'sgd',
+    fault: 'halves the sampled generalization gap by omitting the coupled term',
+    file: 'src/model/library/measures/generalization.ts',
+    correct: 'if (other) addGap(ghost.set, set, other(k));',
+    wrong: 'if (other) addGap(ghost.set, ghost.set, other(k));',
+  },
+  {
+    row: 'sgd',
+    fault: 'measures the least squared gradient instead of the mean',
+    file: 'src/model/library/measures/gradients.ts',
+    correct: "is: 'mean_{j<k} |∇f(x_j)|^2'",
+    wrong: "is: 'min_{j<k} |∇f(x_j)|^2'",
+  },
+  {
+    row: 'gd',
+    fault: 'skips a comparison if either side is below the rounding error',
+    file: 'src/model/simulation/compare.ts',
+    correct: 'isBelowRounding(A, upper, floor) && isBelowRounding(A, lower, floor)',
+    wrong: 'isBelowRounding(A, upper, floor) || isBelowRounding(A, lower, floor)',
+  },
+  {
+    row: 'sgd',
+    fault: 'overstates the second moment by adding norms instead of squares',
+    file: 'src/model/problems/functions/noiseFacts.ts',
+    correct: 'Math.hypot(G, Math.sqrt(sigma2))',
+    wrong: 'G + Math.sqrt(sigma2)',
+  },
+  {
+    row: 'sgd',
+    fault: 'sums the variance over the rows instead of averaging it',
+    file: 'src/engines/data/constants.ts',
+    correct: 'plainKernels.dot(slopes, slopes) / rows, rows',
+    wrong: 'plainKernels.dot(slopes, slopes), rows',
+  },
+];
+
+export const BUGS = [...OF_EACH_METHOD, ...ONCE_MISSED, ...OF_SHARED_CODE];
