@@ -108,12 +108,15 @@ function smoothnessOf(underTest: TheoremUnderTest, instance: ComposedInstance): 
 function planMethod(underTest: TheoremUnderTest, instance: ComposedInstance, T: number): Run {
   const { theorem } = underTest;
   const constants = { ...allConstants(underTest, instance, T), k: 0 };
+  const parameters = Object.fromEntries(
+    Object.entries(theorem.parameters).filter(([, { kind }]) => kind === 'formula'),
+  );
   const unset = [...new Set([...methodSymbols(theorem), ...Object.keys(theorem.parameters)])].filter(
-    (name) => !(name in constants),
+    (name) => !(name in constants || name in parameters),
   );
   if (unset.length === 0)
     return {
-      underTest: { ...underTest, theorem: { ...theorem, parameters: {} } },
+      underTest: { ...underTest, theorem: { ...theorem, parameters } },
       testCase: { instance, parameters: { T } },
     };
   const names = unset.map((name) => symbolText(theorem, name));
