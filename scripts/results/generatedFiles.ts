@@ -36,5 +36,5 @@ export function writeReference(): void {
   runNode(['scripts/build/notices.mjs']);
   // TypeDoc's anchors depend on the locale.
   runNode(['--import', 'tsx', 'scripts/site/reference.ts'], { LC_ALL: 'C' });
-  runNode([VITEST, 'run', 'test/api/apiReport.slow.ts', '--update']);
+  runNode([VITEST, 'run', 'test/api/apiReport.slow.ts', 'test/survey/constants.test.ts', '--update']);
 }

@@ -40,7 +40,7 @@ import { seededStreams } from '../../src/numerics/random.js';
 import { loadDataset } from '../../src/scenarios.js';
 import { storedResults } from '../../src/web/data/storedSurvey.js';
 import { library } from '../support/library.js';
-import { byRun } from '../support/nightly.js';
+import { byRun, oneIn } from '../support/nightly.js';
 
 const random = seededStreams(1).of('test');
 const normalRows = (count: number, size: number): number[][] =>
@@ -237,13 +237,16 @@ describe('an experiment on networks', () => {
     expect(controls[0].points.at(-1)!.measured).toBeGreaterThanOrEqual(3 * points.at(-1)!.bound!);
   });
 
-  it.each(withTheorem)('fails with a twentieth of its bound: $headline', ({ row, ...finding }) => {
-    const observe: DemoSpec['observe'] = (values, context) => {
-      const curves = finding.observe!(values, context);
-      return { ...curves, bound: curves.bound.map((bound) => bound / 20) };
-    };
-    expect(runFinding(row, { ...finding, observe }, 1).experiment.status).toBe('bound exceeded');
-  });
+  it.each(oneIn(7, withTheorem, ({ row }) => row))(
+    'fails with a twentieth of its bound: $headline',
+    ({ row, ...finding }) => {
+      const observe: DemoSpec['observe'] = (values, context) => {
+        const curves = finding.observe!(values, context);
+        return { ...curves, bound: curves.bound.map((bound) => bound / 20) };
+      };
+      expect(runFinding(row, { ...finding, observe }, 1).experiment.status).toBe('bound exceeded');
+    },
+  );
 
   it('has the same result whether or not another has trained the classifier', () => {
     const resultOf = (rows: string[], seed: number) =>

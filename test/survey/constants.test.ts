@@ -3,7 +3,7 @@
  * the ends of the ranges. One that is too loose passes every audit and every theorem, so the snapshot lists the constants
  * of one instance, and marks those that the audit finds attained.
  *
- * Accept a change with `npm test -- survey/constants -u`.
+ * Accept a change with `npm run update -- reference`.
  */
 import { describe, expect, it } from 'vitest';
 import { InstanceError } from '../../src/common/errors.js';
