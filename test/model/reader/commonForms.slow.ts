@@ -1,8 +1,8 @@
 /** Checks a true statement and a false variant for each form of commonForms.test.ts. */
 
 import { expect, it } from 'vitest';
+import { check } from '../../../src/api/check.js';
 import { stated, type TestText } from '../../support/stated.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const STEP = 'x_{k+1} = x_k - ∇f(x_k)/L';
 const TWO_STEPS = 'y_{k,0} = x_k; y_{k,j+1} = y_{k,j} - ∇f(y_{k,j})/L; x_{k+1} = y_{k,2}';
@@ -12,7 +12,7 @@ const CHUNG = 'a_{k+1} <= (1 - c/k)*a_k + b/k^2';
 const DESCENT = 'f(x_{k+1}) <= f(x_k)';
 const GOSSIP = 'x_{i,0} ∈ ℝ, i = 1..n; x_{i,k+1} = sum_{j=1}^n W_{i,j}*x_{j,k}, i = 1..n';
 
-const verdictOf = (text: TestText) => verdictWithoutSearch(stated(text).theorem);
+const verdictOf = (text: TestText) => check(stated(text).theorem, { quick: true }).verdict;
 
 it.each<[form: string, statement: TestText, falseVariant: Partial<TestText>]>([
   [
