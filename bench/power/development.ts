@@ -92,7 +92,8 @@ export const DEVELOPMENT_SET: readonly FalseTheorem[] = [
     id: 'decentralized/matcha',
     claim: 'pl',
     change: 'no link is ever used',
-    edit: replaceMethod(matcha, matcha({ alpha: 0 })),
+    // The bound keeps its own alpha.
+    edit: replaceMethod(matcha, matcha({ alpha: '0*alpha' })),
     reason: ISOLATED_NODES,
   },
   {

@@ -257,7 +257,7 @@ function definitionTexts(
   const texts = [...Object.values(numbers.declared).map(String), ...lines];
   const used = new Set([
     // A line such as `n = 200` is shown even if nothing uses it.
-    ...(definition.unusedDefinitions ?? []),
+    ...(definition.unusedDefinitions ?? []).filter((name) => ownValue(all, name)?.[0].target.args.length === 0),
     ...claims.flatMap(({ left, right }) => [left, right]).flatMap(namesIn),
     ...numbers.statement.hypotheses.flatMap(({ original }) => namesIn(original)),
     ...texts.flatMap((text) => tokenize({ text, where: 'where' })).map((token) => token.text),

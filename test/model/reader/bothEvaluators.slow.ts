@@ -20,18 +20,26 @@ const constant: Stream = { index: (n) => n - 1, sign: () => 1, uniform: () => 0.
 const streams: Streams = { of: () => constant };
 const ITERATIONS = 5;
 
-/** The constants that only an update rule has. */
+/** The constants that an update rule has in every field. Under `where`, their values would restrict the problem. */
 const OF_RULES = ['D', 'Delta', 'kappa'];
 
-/** States a theorem again with a claim about its iterates, and with some more definitions. */
-function restated(theorem: Theorem, definitions?: Record<string, string>): TheoremUnderTest {
+/** States a theorem again with a claim about its iterates, and with some more definitions and parameters. */
+function restated(theorem: Theorem, definitions?: Record<string, string>, values = {}): TheoremUnderTest {
   const { reading, notation } = theorem;
   const { iterate, counter, first } = notation!;
   const { claims: _, where = {}, ...fields } = parseReading(reading().join('\n'));
   const lines = Object.entries(definitions ?? {}).map(([name, value]) => `${name} = ${value}`);
+  // The former claims leave definitions behind, whose measures a system lacks.
+  const isUsed = ([name]: [string, string]): boolean =>
+    !/^[a-z]+$/i.test(name) ||
+    reading()
+      .join()
+      .split(/[\W_]/)
+      .filter((word) => word === name).length > 1;
   return stated({
     ...fields,
     strict: false,
+    parameters: { ...values, ...fields.parameters },
     assumes: [
       ...new Set([
         ...(fields.assumes ?? []),
@@ -39,7 +47,9 @@ function restated(theorem: Theorem, definitions?: Record<string, string>): Theor
       ]),
     ],
     symbols: definitions ? undefined : specOf(theorem)!.symbols,
-    where: Array.isArray(where) ? [...where, ...lines] : { ...definitions, ...where },
+    where: Array.isArray(where)
+      ? [...where, ...lines]
+      : { ...definitions, ...Object.fromEntries(Object.entries(where).filter(isUsed)) },
     claim: `|${iterate}_${counter} - ${iterate}_${first}|_1 <= 1`,
   });
 }
@@ -78,10 +88,13 @@ function compare(theorem: Theorem): [number[], number[]] | undefined {
     ...assumptions.flatMap(({ symbols }) => symbols),
   ];
   const ofScenarios = Object.keys(specOf(theorem)!.symbols ?? {});
-  const used = [...OF_RULES, ...ofScenarios].filter((name) => name in scope && !declared.includes(name));
-  const constants = Object.fromEntries(used.map((name) => [name, String(scope[name])]));
+  const valuesOf = (names: readonly string[]) =>
+    Object.fromEntries(
+      names.filter((name) => name in scope && !declared.includes(name)).map((name) => [name, String(scope[name])]),
+    );
   // The Hessian is never evaluated. It makes the method a system.
-  const system = restated(rule.theorem, { ...constants, curvature: `∇²${objective}(${iterate}_${first})` });
+  const curvature = `∇²${objective}(${iterate}_${first})`;
+  const system = restated(rule.theorem, { ...valuesOf(ofScenarios), curvature }, valuesOf(OF_RULES));
   return system.theorem.system && [distances(rule, testCase), distances(system, testCase).slice(first)];
 }
 

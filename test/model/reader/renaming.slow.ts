@@ -57,7 +57,8 @@ it('reads a symbol with a built-in name like any other, or rejects it', () => {
   });
   const accepted = results.filter(({ actual }) => actual);
   const changed = accepted.filter(({ actual, expected }) => String(actual) !== String(expected));
-  expect(changed.map(({ label }) => label)).toEqual([]);
+  // A limit under `where` restricts a symbol of the problem.
+  expect(changed.map(({ label }) => label)).toEqual(['mu', 'G', 'D', 'Delta', 'd'].map((name) => `interval: ${name}`));
   expect(accepted.length).toBeGreaterThan(0.85 * results.length);
 });
 

@@ -86,8 +86,6 @@ describe('a suggestion', () => {
       { claim: 'gap <= L*D^2*sum_{i<=5} i' },
       ['replace "sum_{i<=5}" with "sum_{i=0}^{5}"', 'replace "sum_{i<=5}" with "sum_{i=1}^{5}"'],
     ],
-    [{ where: ['D > 0'] }, ['add "D = |x_0 - x*|" to where']],
-    [{ where: ['Delta > 0'], claim: 'gap <= Delta' }, ['add "Delta = f(x_0) - f*" to where']],
     [{ claim: 'gap <= LD^2' }, ['replace "LD" with "L*D"']],
     [{ claim: 'gap <= sqr(L) + sqr(D)' }, ['replace "sqr" with "sqrt" (2 times)']],
     [{ claims: { first: { claim: 'gap <= R' } }, claim: undefined }, []],

@@ -41,6 +41,7 @@ it.each<TestText>([
   { where: ['|x_0 - x*| <= D'] },
   { where: ['R = |x_0 - x*|', 'R <= D'] },
   { where: ['Delta = f(x_0) - f*', 'kappa = L/mu'] },
+  { where: ['t_k = k/L'] },
   { parameters: { D: '(0, 1]' } },
 ])('lets %j name the symbol', (fields) => {
   expect(define(fields).theorem.reading().join()).not.toContain(' is the ');

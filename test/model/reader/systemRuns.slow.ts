@@ -324,7 +324,8 @@ describe('the reading', () => {
 
   it.each([
     [INNER, [], 'f(x_k) - f* + |x_k - x*| <= f(x_0) - f* + |x_0 - x*|'],
-    [INNER, ['D >= 1'], '<= f(x_0) - f* + D'],
+    [INNER, ['D >= 1'], '|x_0 - x*| >= 1'],
+    [INNER, ['|x_0 - x*| <= D'], '<= f(x_0) - f* + D'],
     ['x_{i,k+1} = x_{i,k} - i*∇f(x_{i,k})/L, i = 1..3', [], 'f(mean_{j=1}^{3} x_{j, k}) - f*'],
   ])('of %s with %j writes out the named quantities', (method, where, expected) => {
     expect(readingOf({ assumes: CONVEX, method, where, claim: 'gap + dist <= Delta + D' })).toContain(expected);

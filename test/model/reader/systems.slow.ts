@@ -190,7 +190,7 @@ describe('the reading', () => {
     const text = (Q: string) => ({
       assumes: ['smooth(M)'],
       method: INNER.replace('/L', `/${Q}`),
-      where: [`${Q} >= M`],
+      parameters: { [Q]: '[M, inf)' },
     });
     expect(readingOf(text(name))).toBe(readingOf(text('Q')).replaceAll('Q', name));
   });

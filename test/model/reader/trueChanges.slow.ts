@@ -55,11 +55,11 @@ const THEOREMS = {
     },
   ],
   system: [
-    'L d D',
+    'D L d Delta',
     {
       assumes: ['convex', 'smooth(L)'],
       method: 'y_{k,0} = x_k; y_{k,j+1} = y_{k,j} - ∇f(y_{k,j})/L; x_{k+1} = y_{k,2}',
-      claim: 'f(x_k) - f* <= L*|x_0 - x*|^2/(8*k + 2)',
+      claim: 'gap <= L*D^2/(8*k + 2)',
     },
   ],
   'own function': [
