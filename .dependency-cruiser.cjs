@@ -39,7 +39,7 @@ const layerOrder = (later, from) =>
   });
 
 /** Entry points that only re-export a catalogue. */
-const CATALOGUES = ['external', 'functions', 'math', 'methods', 'scenarios'];
+const CATALOGUES = ['external', 'functions', 'internal', 'math', 'methods', 'scenarios'];
 
 const ENGINES = [
   'model/library',

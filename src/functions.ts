@@ -1,53 +1,51 @@
 /**
- * `boundlab/functions`: building blocks for scenarios: objective functions, generators of instances, and certified constants.
+ * `boundlab/functions`: what the author of a scenario needs.
  *
- * An argument `A` is the arithmetic (a {@link Field}), so that the same code runs in float64 and in high precision. A link function is a
- * function of one variable with its derivative, for {@link ridges} and {@link separable}.
+ * | Purpose                         | Exports                                                                                 |
+ * | ------------------------------- | --------------------------------------------------------------------------------------- |
+ * | Generate an instance            | `real`, `positive`, `integer`, `choice`, `list`, `table`, `record`, `filter`            |
+ * | Build an objective              | `diagonalQuadratic`, `quadraticForm`, `linear`, `maxOfAffine`, `logSumExp`, `generic`   |
+ * | Build one from a link function  | `ridges` and `separable`, with `square`, `absolute`, `huberLink`, `logistic`, `cosine`  |
+ * | Combine objectives              | `sum`, `mean`, `shifted`, `rotated`                                                     |
+ * | Add a term h, or a network      | `l1Norm`, `boxSet`, `simplexSet`, `mixingMatrix`                                        |
+ * | Certify a constant              | `largestCurvature`, `smallestCurvature`, `safelyAbove`, `safelyBelow`                   |
+ *
+ * A link function is a function of one variable with its derivative. The dimension is d, and a matrix is a list of its rows.
+ * Units are in terms of F (function value) and X (distance). An argument `A` is the arithmetic (a {@link Field}), so that the same
+ * code runs in float64 and in high precision.
  *
  * @module
  */
 
-export { countWork } from './common/work.js';
-export { ERRORS, errorDirection } from './model/problems/errorDirection.js';
 export type { Facts } from './model/problems/facts.js';
-export * from './model/problems/functions/index.generated.js';
-export type { Link } from './model/problems/functions/links.js';
-export type { InvariantPlane } from './model/problems/functions/normalOperator.js';
-export type { HalfLine } from './model/problems/functions/piecewiseQuadratic.js';
-export type { Norm } from './model/problems/functions/unitBalls.js';
+export { generic } from './model/problems/functions/buildingBlock.js';
+export { diagonalQuadratic } from './model/problems/functions/diagonalQuadratic.js';
+export { l1Norm } from './model/problems/functions/l1Norm.js';
+export { linear } from './model/problems/functions/linear.js';
+export { absolute, cosine, huberLink, type Link, logistic, square } from './model/problems/functions/links.js';
+export { logSumExp } from './model/problems/functions/logSumExp.js';
+export { maxOfAffine } from './model/problems/functions/maxOfAffine.js';
+export { mixingMatrix } from './model/problems/functions/mixingMatrix.js';
+export { quadraticForm } from './model/problems/functions/quadraticForm.js';
+export { ridges, separable } from './model/problems/functions/ridges.js';
+export { rotated } from './model/problems/functions/rotated.js';
+export { boxSet, simplexSet } from './model/problems/functions/sets.js';
+export { shifted } from './model/problems/functions/shifted.js';
+export { mean, sum } from './model/problems/functions/sum.js';
 export {
   choice,
-  count,
   type Data,
   filter,
-  generatedAs,
   type InstanceGenerator,
   integer,
   list,
-  matrixOrder,
   positive,
-  proportion,
   real,
   record,
   table,
 } from './model/problems/generators.js';
 export type { Losses, Noise, Objective, Operator, Problem, Proximal } from './model/problems/problem.js';
-export { UNIFORM_SAMPLING } from './model/problems/problemSetup.js';
 export type { Family, Scale } from './model/problems/scenario.js';
-export { SEGMENT_FIELDS, segmentSequence } from './model/problems/segments.js';
-export { kernelWork, subview } from './numerics/arena.js';
-export { accurateDot, accurateSum } from './numerics/compensated.js';
-export { COEFFICIENT, type Entry, type EntrywiseLoop, entrywise, op, X } from './numerics/entrywise.js';
-export {
-  gram,
-  largestCurvature,
-  lengthOf,
-  safelyAbove,
-  safelyBelow,
-  smallestCurvature,
-  transposed,
-} from './numerics/gram.js';
-export { plainKernels } from './numerics/kernels.js';
-export { type Stream, stream } from './numerics/random.js';
+export { largestCurvature, safelyAbove, safelyBelow, smallestCurvature } from './numerics/gram.js';
+export type { Stream } from './numerics/random.js';
 export type { Field, Scalar, Vector } from './numerics/spaces/space.js';
-export { largestEigenvalue, smallestEigenvalue } from './numerics/spectrum.js';

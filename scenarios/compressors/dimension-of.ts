@@ -1,7 +1,8 @@
 /** Helpers that the compressors share. */
 
 import { InstanceError } from 'boundlab';
-import { count, type Problem } from 'boundlab/functions';
+import type { Problem } from 'boundlab/functions';
+import { count } from 'boundlab/internal';
 
 /** Returns the dimension of the compressed vectors, on which the constants of a compressor depend. */
 export function dimensionOf(problem: Problem | undefined): number {

@@ -1,7 +1,8 @@
 /** QSGD, the unbiased stochastic quantizer of Alistarh et al. (2017). */
 
 import { compressor } from 'boundlab';
-import { count, type Field, record, type Scalar } from 'boundlab/functions';
+import { type Field, record, type Scalar } from 'boundlab/functions';
+import { count } from 'boundlab/internal';
 import { dimensionOf } from './dimension-of.js';
 
 /** The two values an entry may be rounded to, and the probability of the one further from zero. */

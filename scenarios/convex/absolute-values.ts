@@ -1,16 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  absolute,
-  lengthOf,
-  list,
-  positive,
-  real,
-  record,
-  separable,
-  separableFlow,
-  shifted,
-  slide,
-} from 'boundlab/functions';
+import { absolute, list, positive, real, record, separable, shifted } from 'boundlab/functions';
+import { lengthOf, separableFlow, slide } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i weights_i*|x_i - center_i|`, with the minimum 0, the Lipschitz constant `|weights|`, and the subgradient 0 at

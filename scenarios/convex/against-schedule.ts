@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { generatedAs, list, positive, record, resistingSlopes } from 'boundlab/functions';
+import { list, positive, record } from 'boundlab/functions';
+import { generatedAs, resistingSlopes } from 'boundlab/internal';
 
 /**
  * The worst convex 1-Lipschitz function for the subgradient method with the step sizes `steps`, in units of D/G. It has the form

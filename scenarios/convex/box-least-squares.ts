@@ -1,6 +1,5 @@
 import { scenario } from 'boundlab';
 import {
-  boxCorner,
   boxSet,
   choice,
   filter,
@@ -13,9 +12,9 @@ import {
   safelyAbove,
   shifted,
   sum,
-  sumOfSquares,
   table,
 } from 'boundlab/functions';
+import { boxCorner, sumOfSquares } from 'boundlab/internal';
 import { hasNonzeroRow } from './rows.js';
 
 /**

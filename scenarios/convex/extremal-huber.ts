@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { count, huberLink, positive, record, safelyAbove, separable } from 'boundlab/functions';
+import { huberLink, positive, record, safelyAbove, separable } from 'boundlab/functions';
+import { count } from 'boundlab/internal';
 import { HUBER } from '../formulas.js';
 
 /**

@@ -1,17 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  absolutePower,
-  filter,
-  list,
-  positive,
-  powerFlow,
-  real,
-  record,
-  safelyAbove,
-  safelyBelow,
-  separable,
-  separableFlow,
-} from 'boundlab/functions';
+import { filter, list, positive, real, record, safelyAbove, safelyBelow, separable } from 'boundlab/functions';
+import { absolutePower, powerFlow, separableFlow } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 /**

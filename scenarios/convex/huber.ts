@@ -1,14 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  huberFlow,
-  huberLink,
-  positive,
-  real,
-  record,
-  safelyBelow,
-  separable,
-  separableFlow,
-} from 'boundlab/functions';
+import { huberLink, positive, real, record, safelyBelow, separable } from 'boundlab/functions';
+import { huberFlow, separableFlow } from 'boundlab/internal';
 import { HUBER } from '../formulas.js';
 
 /**

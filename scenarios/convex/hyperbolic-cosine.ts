@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { hyperbolicCosine, list, planted, positive, real, record, ridges } from 'boundlab/functions';
+import { list, positive, real, record, ridges } from 'boundlab/functions';
+import { hyperbolicCosine, planted } from 'boundlab/internal';
 
 /** `f(x) = cosh(steepness*x) - 1`, which is (L0, L1)-smooth with `L0 = steepness^2` and `L1 = steepness`. */
 export const hyperbolicBowl = scenario({

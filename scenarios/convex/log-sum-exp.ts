@@ -2,7 +2,6 @@ import { scenario } from 'boundlab';
 import {
   filter,
   integer,
-  lengthOf,
   list,
   logSumExp as piece,
   positive,
@@ -12,6 +11,7 @@ import {
   shifted,
   table,
 } from 'boundlab/functions';
+import { lengthOf } from 'boundlab/internal';
 import { BALANCED_ROWS } from '../formulas.js';
 import { hasNonzeroRow, withBalancingRow } from './rows.js';
 

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { matrixOrder, positive, record, shifted, sumOfSquares, sumOfSquaresHessian } from 'boundlab/functions';
+import { positive, record, shifted } from 'boundlab/functions';
+import { matrixOrder, sumOfSquares, sumOfSquaresHessian } from 'boundlab/internal';
 
 /**
  * Nesterov's worst smooth convex function: `f(x) = L/8*(y_1^2 + sum_i (y_i - y_{i+1})^2 + y_d^2)`, where `y = x - c` and

@@ -1,16 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  filter,
-  largestCurvature,
-  lengthOf,
-  list,
-  logisticDivergence,
-  real,
-  record,
-  safelyAbove,
-  shifted,
-  table,
-} from 'boundlab/functions';
+import { filter, largestCurvature, list, real, record, safelyAbove, shifted, table } from 'boundlab/functions';
+import { lengthOf, logisticDivergence } from 'boundlab/internal';
 import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 import { hasNonzeroRow } from './rows.js';
 

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { absolutePower, positive, real, record, separable } from 'boundlab/functions';
+import { positive, real, record, separable } from 'boundlab/functions';
+import { absolutePower } from 'boundlab/internal';
 
 /** `f(x) = |x|^power` for 1 < power < 2. It is convex and differentiable, but not smooth at its minimizer 0. */
 export const power = scenario({

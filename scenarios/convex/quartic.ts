@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { quartic as link, positive, real, record, safelyAbove, separable } from 'boundlab/functions';
+import { positive, real, record, safelyAbove, separable } from 'boundlab/functions';
+import { quartic as link } from 'boundlab/internal';
 
 /** `f(x) = weight*x^4/4`. It is convex, too flat at its minimizer 0 for a linear rate, and smooth only on sublevel sets. */
 export const quartic = scenario({

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { boxSet, count, resistingMax as piece, positive, record, safelyAbove } from 'boundlab/functions';
+import { boxSet, positive, record, safelyAbove } from 'boundlab/functions';
+import { count, resistingMax as piece } from 'boundlab/internal';
 
 /**
  * The worst Lipschitz convex function for n subgradients: `f(x) = G*max(max_i x_i, |x - x0| - s*sqrt(n))`, where all coordinates

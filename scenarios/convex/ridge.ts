@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { lengthOf, maxOfAffine, positive, real, record } from 'boundlab/functions';
+import { maxOfAffine, positive, real, record } from 'boundlab/functions';
+import { lengthOf } from 'boundlab/internal';
 
 /**
  * `f(x) = weight*max(0, a*x_1 + b*|x_2|)` with a = `cosine` and `a^2 + b^2 = 1`. It starts on the kink `x_2 = 0`, where a

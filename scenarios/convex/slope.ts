@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { lengthOf, linear, list, positive, real, record } from 'boundlab/functions';
+import { linear, list, positive, real, record } from 'boundlab/functions';
+import { lengthOf } from 'boundlab/internal';
 
 /** `f(x) = <slope, x>`. It is convex and smooth with any declared L, and has no minimum. */
 export const slope = scenario({

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { count, diagonalQuadratic, positive, record, simplexCorner, simplexSet } from 'boundlab/functions';
+import { diagonalQuadratic, positive, record, simplexSet } from 'boundlab/functions';
+import { count, simplexCorner } from 'boundlab/internal';
 
 /**
  * `f(x) = L/2*|x|^2` on the simplex in R^n, started at the first vertex. The minimum is `L/(2*n)`, and the diameter is

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { balanced, integer, list, mean, proxOfForms, quadraticForm, real, record } from 'boundlab/functions';
+import { integer, list, mean, quadraticForm, real, record } from 'boundlab/functions';
+import { balanced, proxOfForms } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 import { BALANCED_TILTS } from '../formulas.js';
 

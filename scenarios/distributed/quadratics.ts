@@ -1,15 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  list,
-  mean,
-  positive,
-  proxOfForms,
-  quadraticForm,
-  real,
-  record,
-  smoothness,
-  tiltedMatrix,
-} from 'boundlab/functions';
+import { list, mean, positive, quadraticForm, real, record } from 'boundlab/functions';
+import { proxOfForms, smoothness, tiltedMatrix } from 'boundlab/internal';
 
 /**
  * Worker m has `f_m(x) = <x - center_m, A_m*(x - center_m)>/2` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The minimizer of the

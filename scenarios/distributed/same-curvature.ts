@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, list, mean, positive, proxOfForms, real, record } from 'boundlab/functions';
+import { diagonalQuadratic, list, mean, positive, real, record } from 'boundlab/functions';
+import { proxOfForms } from 'boundlab/internal';
 
 /** Worker m has `f_m(x) = curvature/2*|x - centers_m|^2`. The mean of the centers minimizes f. */
 export const sameCurvature = scenario({

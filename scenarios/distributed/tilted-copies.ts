@@ -1,6 +1,5 @@
 import { scenario } from 'boundlab';
 import {
-  balanced,
   choice,
   cosine,
   linear,
@@ -14,6 +13,7 @@ import {
   square,
   sum,
 } from 'boundlab/functions';
+import { balanced } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../formulas.js';
 
 /**

@@ -1,19 +1,8 @@
 /** Heterogeneous workers whose mean loss is not convex, but satisfies the PL inequality. */
 
 import { scenario } from 'boundlab';
-import {
-  balanced,
-  linear,
-  list,
-  positive,
-  real,
-  record,
-  safelyAbove,
-  safelyBelow,
-  separable,
-  sum,
-  wavySquare,
-} from 'boundlab/functions';
+import { linear, list, positive, real, record, safelyAbove, safelyBelow, separable, sum } from 'boundlab/functions';
+import { balanced, wavySquare } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../formulas.js';
 import { WAVY_MU } from '../pl/wavy-square.js';
 

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { absolute, constant, list, mean, real, record, separable, shifted, sum } from 'boundlab/functions';
+import { absolute, list, mean, real, record, separable, shifted, sum } from 'boundlab/functions';
+import { constant } from 'boundlab/internal';
 
 /**
  * The first of n workers has `n*|x|`, and each other one has `|x - b_i| - |b_i|` for one of the `points`. The first outweighs

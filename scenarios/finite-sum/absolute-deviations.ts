@@ -1,19 +1,8 @@
 /** Least absolute deviations: a nonsmooth convex finite sum. */
 
 import { scenario } from 'boundlab';
-import {
-  absolute,
-  boxSet,
-  filter,
-  list,
-  planted,
-  positive,
-  real,
-  record,
-  ridges,
-  roundedUp,
-  table,
-} from 'boundlab/functions';
+import { absolute, boxSet, filter, list, positive, real, record, ridges, table } from 'boundlab/functions';
+import { planted, roundedUp } from 'boundlab/internal';
 
 const ROWS = table('n', 'd', real(-2, 2));
 const SIZES = { n: [1, 4], d: [1, 3] } as const;

@@ -6,17 +6,14 @@ import {
   diagonalQuadratic,
   integer,
   list,
-  logCosh,
-  meanSquare,
-  planted,
   positive,
   real,
   record,
   ridges,
-  roundedUp,
   sum,
   table,
 } from 'boundlab/functions';
+import { logCosh, meanSquare, planted, roundedUp } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 const withNegatives = (rows: readonly (readonly number[])[]): number[][] =>

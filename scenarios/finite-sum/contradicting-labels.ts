@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { filter, list, logCosh, meanSquare, planted, real, record, ridges, roundedUp, table } from 'boundlab/functions';
+import { filter, list, real, record, ridges, table } from 'boundlab/functions';
+import { logCosh, meanSquare, planted, roundedUp } from 'boundlab/internal';
 
 /**
  * Logistic regression in which each of the `rows` occurs with both labels. With `u = x - minimizer`, the two losses minus log 2

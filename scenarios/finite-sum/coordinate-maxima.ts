@@ -1,7 +1,8 @@
 /** Nonsmooth losses on which one replaced example sends a run along other coordinates. */
 
 import { scenario } from 'boundlab';
-import { integer, linear, maxOfAffine, mean, positive, record, roundedUp } from 'boundlab/functions';
+import { integer, linear, maxOfAffine, mean, positive, record } from 'boundlab/functions';
+import { roundedUp } from 'boundlab/internal';
 
 /**
  * A run on the first loss stays at 0. One step on the second raises all coordinates above the margin, and each later step

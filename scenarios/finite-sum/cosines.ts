@@ -1,7 +1,8 @@
 /** Smooth non-convex finite sums of cosines. */
 
 import { scenario } from 'boundlab';
-import { cosine, filter, list, planted, real, record, ridges, roundedUp, table } from 'boundlab/functions';
+import { cosine, filter, list, real, record, ridges, table } from 'boundlab/functions';
+import { planted, roundedUp } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 const instance = filter(

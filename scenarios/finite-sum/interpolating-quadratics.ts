@@ -1,18 +1,8 @@
 /** Sums of diagonal quadratics that have a common minimizer. */
 
 import { scenario } from 'boundlab';
-import {
-  diagonalQuadratic,
-  filter,
-  list,
-  type Problem,
-  planted,
-  real,
-  record,
-  roundedDown,
-  roundedUp,
-  table,
-} from 'boundlab/functions';
+import { diagonalQuadratic, filter, list, type Problem, real, record, table } from 'boundlab/functions';
+import { planted, roundedDown, roundedUp } from 'boundlab/internal';
 
 interface Shared {
   curvatures: number[][];

@@ -1,18 +1,8 @@
 /** A finite sum with a layer-wise norm, on which layer-wise methods are tested with mini-batch noise. */
 
 import { scenario } from 'boundlab';
-import {
-  diagonalQuadratic,
-  integer,
-  list,
-  meanSquare,
-  planted,
-  positive,
-  real,
-  record,
-  roundedUp,
-  steepestIn,
-} from 'boundlab/functions';
+import { diagonalQuadratic, integer, list, positive, real, record } from 'boundlab/functions';
+import { meanSquare, planted, roundedUp, steepestIn } from 'boundlab/internal';
 
 /**
  * f_±(x) = 1/2 sum_j spectrum_j x_j^2 ± <shift, x>, where each coordinate is a layer. The norm of a step is its largest

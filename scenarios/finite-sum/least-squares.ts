@@ -5,17 +5,15 @@ import {
   diagonalQuadratic,
   filter,
   list,
-  meanSquare,
-  planted,
   positive,
   real,
   record,
   ridges,
-  roundedUp,
   square,
   sum,
   table,
 } from 'boundlab/functions';
+import { meanSquare, planted, roundedUp } from 'boundlab/internal';
 
 const DATA = { rows: table('m', 'd', real(-2, 2)), minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) };
 

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, list, planted, positive, real, record, rotated, roundedUp } from 'boundlab/functions';
+import { diagonalQuadratic, list, positive, real, record, rotated } from 'boundlab/functions';
+import { planted, roundedUp } from 'boundlab/internal';
 import { REFLECTION } from '../formulas.js';
 
 /**

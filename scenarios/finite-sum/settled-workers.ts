@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { positive, real, record, tiltedSum } from 'boundlab/functions';
+import { positive, real, record } from 'boundlab/functions';
+import { tiltedSum } from 'boundlab/internal';
 
 /**
  * Two quadratics of one variable with the curvatures `steep` and `flat` and opposite linear terms. It starts near the minimizer

@@ -1,7 +1,8 @@
 /** Strongly convex finite sums whose components have different minimizers. */
 
 import { scenario } from 'boundlab';
-import { integer, list, positive, real, record, table, tiltedSum } from 'boundlab/functions';
+import { integer, list, positive, real, record, table } from 'boundlab/functions';
+import { tiltedSum } from 'boundlab/internal';
 import { CYCLIC_TILTS } from '../formulas.js';
 
 const FACTS =

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { generatedAs, integer, list, positive, real, record, roundedUp, table, tiltedSum } from 'boundlab/functions';
+import { integer, list, positive, real, record, table } from 'boundlab/functions';
+import { generatedAs, roundedUp, tiltedSum } from 'boundlab/internal';
 import { CYCLIC_TILTS } from '../formulas.js';
 
 /**

@@ -7,7 +7,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { parabolicHull, record } from 'boundlab/functions';
+import { record } from 'boundlab/functions';
+import { parabolicHull } from 'boundlab/internal';
 import { envelope, KINK_TERM } from '../formulas.js';
 import { withKink } from './composite.js';
 import { type Fields, type Lengths, wide } from './wide.js';

@@ -4,7 +4,8 @@
  */
 
 import { InstanceError } from 'boundlab';
-import { linear, maxOfAffineProximal, type Objective, type Problem, polytope, sum } from 'boundlab/functions';
+import { linear, type Objective, type Problem, sum } from 'boundlab/functions';
+import { maxOfAffineProximal, polytope } from 'boundlab/internal';
 import { dot } from 'boundlab/math';
 import { floats } from './sums.js';
 

@@ -7,7 +7,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { generatedAs, lengthOf, list, maxOfAffine, real, record, table } from 'boundlab/functions';
+import { list, maxOfAffine, real, record, table } from 'boundlab/functions';
+import { generatedAs, lengthOf } from 'boundlab/internal';
 import { POLYTOPE } from '../formulas.js';
 import { onPolytope } from './composite.js';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';

@@ -7,7 +7,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { generatedAs, list, parabolicHull, real, record, table } from 'boundlab/functions';
+import { list, real, record, table } from 'boundlab/functions';
+import { generatedAs, parabolicHull } from 'boundlab/internal';
 import { envelope, POLYTOPE } from '../formulas.js';
 import { onPolytope } from './composite.js';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';

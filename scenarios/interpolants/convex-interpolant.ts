@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { lengthOf, maxOfAffine, maxOfAffineProximal, record } from 'boundlab/functions';
+import { maxOfAffine, record } from 'boundlab/functions';
+import { lengthOf, maxOfAffineProximal } from 'boundlab/internal';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ slopes, offsets, vector }: Fields, sizes: Lengths) =>

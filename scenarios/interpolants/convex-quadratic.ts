@@ -6,7 +6,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, filter, generatedAs, list, real, record } from 'boundlab/functions';
+import { diagonalQuadratic, filter, list, real, record } from 'boundlab/functions';
+import { generatedAs } from 'boundlab/internal';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY, MAX_MAGNITUDE } from './wide.js';
 
 const shape = ({ constant, vector }: Fields, maxCurvature: number, { d }: Lengths) =>

@@ -7,7 +7,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { planted, record } from 'boundlab/functions';
+import { record } from 'boundlab/functions';
+import { planted } from 'boundlab/internal';
 import { envelope } from '../formulas.js';
 import { hulls, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';

@@ -4,15 +4,8 @@
  */
 
 import { scenario } from 'boundlab';
-import {
-  type Facts,
-  type Field,
-  nonexpansiveInterpolant,
-  type Operator,
-  type Problem,
-  record,
-  type Scalar,
-} from 'boundlab/functions';
+import { type Facts, type Field, type Operator, type Problem, record, type Scalar } from 'boundlab/functions';
+import { nonexpansiveInterpolant } from 'boundlab/internal';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const INTERPOLANT =

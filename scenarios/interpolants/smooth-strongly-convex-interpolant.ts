@@ -7,7 +7,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { filter, parabolicHull, record } from 'boundlab/functions';
+import { filter, record } from 'boundlab/functions';
+import { parabolicHull } from 'boundlab/internal';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>

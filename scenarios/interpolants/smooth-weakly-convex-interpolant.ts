@@ -7,7 +7,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { filter, parabolicHull, record, safelyAbove } from 'boundlab/functions';
+import { filter, record, safelyAbove } from 'boundlab/functions';
+import { parabolicHull } from 'boundlab/internal';
 import { envelope } from '../formulas.js';
 import { type Fields, type Lengths, wide } from './wide.js';
 

@@ -6,7 +6,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, filter, generatedAs, list, positive, record } from 'boundlab/functions';
+import { diagonalQuadratic, filter, list, positive, record } from 'boundlab/functions';
+import { generatedAs } from 'boundlab/internal';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';
 
 const shape = ({ constant, vector }: Fields, spectrum: typeof vector, { d }: Lengths) =>

@@ -7,7 +7,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { filter, list, meanSquare, planted, record, safelyAbove } from 'boundlab/functions';
+import { filter, list, record, safelyAbove } from 'boundlab/functions';
+import { meanSquare, planted } from 'boundlab/internal';
 import { BALANCED_TILTS, envelope } from '../formulas.js';
 import { balanced, hulls, inFloats, parts } from './sums.js';
 import { type Fields, type Lengths, wide } from './wide.js';

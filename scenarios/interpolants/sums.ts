@@ -4,7 +4,8 @@
  */
 
 import { InstanceError } from 'boundlab';
-import { list, type Objective, type Problem, parabolicHull, record } from 'boundlab/functions';
+import { list, type Objective, type Problem, record } from 'boundlab/functions';
+import { parabolicHull } from 'boundlab/internal';
 import type { Fields, Lengths } from './wide.js';
 
 /** Generates the anchors and the heights of each component. */

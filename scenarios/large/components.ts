@@ -1,15 +1,7 @@
 /** Splits a smooth function into components whose mean it is, for methods with workers or with sampled examples. */
 
-import {
-  type Facts,
-  generatedAs,
-  integer,
-  linear,
-  type Objective,
-  type Problem,
-  safelyAbove,
-  sum,
-} from 'boundlab/functions';
+import { type Facts, integer, linear, type Objective, type Problem, safelyAbove, sum } from 'boundlab/functions';
+import { generatedAs } from 'boundlab/internal';
 import { tabulate } from 'boundlab/math';
 import { magnitude } from './sizes.js';
 

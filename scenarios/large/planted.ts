@@ -11,12 +11,11 @@ import {
   logistic,
   type Objective,
   type Problem,
-  plainKernels,
   record,
   ridges,
-  stream,
   sum,
 } from 'boundlab/functions';
+import { plainKernels, stream } from 'boundlab/internal';
 import { dot } from 'boundlab/math';
 import { Matrix, solve } from 'ml-matrix';
 import { dimension, examples, magnitude, ridge } from './sizes.js';

@@ -3,7 +3,8 @@
  * tests of the scenarios fast, and accepts the realistic sizes in b. A third argument is the default for users.
  */
 
-import { generatedAs, integer, positive, real } from 'boundlab/functions';
+import { integer, positive, real } from 'boundlab/functions';
+import { generatedAs } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 export const dimension = generatedAs(integer(2, 4), integer(2, 100_000), 100);

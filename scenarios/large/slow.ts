@@ -6,17 +6,8 @@
  */
 
 import { scenario } from 'boundlab';
-import {
-  diagonalQuadratic,
-  type Facts,
-  generatedAs,
-  integer,
-  piecewiseQuadratic,
-  record,
-  safelyBelow,
-  separable,
-  WHOLE_SPACE,
-} from 'boundlab/functions';
+import { diagonalQuadratic, type Facts, integer, record, safelyBelow, separable } from 'boundlab/functions';
+import { generatedAs, piecewiseQuadratic, WHOLE_SPACE } from 'boundlab/internal';
 import { quadratic } from '../strongly-convex/quadratic.js';
 import { factor, fraction, initialPoint, magnitude, spread } from './sizes.js';
 

@@ -9,11 +9,9 @@ import {
   safelyBelow,
   shifted,
   smallestCurvature,
-  sumOfSquares,
-  sumOfSquaresHessian,
   table,
-  transposed,
 } from 'boundlab/functions';
+import { sumOfSquares, sumOfSquaresHessian, transposed } from 'boundlab/internal';
 
 /** The data are multiples of 1/4, so that the initial point minus the minimizer lies exactly in the row space. */
 const quarters = (values: readonly number[]): number[] => values.map((value) => value / 4);

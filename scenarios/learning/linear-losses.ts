@@ -1,17 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  filter,
-  generatedAs,
-  integer,
-  lengthOf,
-  linear,
-  list,
-  mean,
-  positive,
-  real,
-  record,
-  table,
-} from 'boundlab/functions';
+import { filter, integer, linear, list, mean, positive, real, record, table } from 'boundlab/functions';
+import { generatedAs, lengthOf } from 'boundlab/internal';
 
 /**
  * The linear losses `f_i(w) = <z_i, w>`, on which the runs of SGD on two samples separate as fast as convexity allows. G is the

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { absolute, filter, list, real, record, ridges, roundedUp, table } from 'boundlab/functions';
+import { absolute, filter, list, real, record, ridges, table } from 'boundlab/functions';
+import { roundedUp } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 /**

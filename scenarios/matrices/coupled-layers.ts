@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { list, positive, quadraticForm, real, record, safelyAbove, steepestIn, table } from 'boundlab/functions';
+import { list, positive, quadraticForm, real, record, safelyAbove, table } from 'boundlab/functions';
+import { steepestIn } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i h_i/2*|x_i|^2 + (sum_i <t_i, x_i>)^2/2` for layers x_i, with h = `curvatures` and t = `coupling`. The norm of a

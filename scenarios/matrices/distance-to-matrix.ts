@@ -1,16 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  choice,
-  diagonalQuadratic,
-  largestDual,
-  largestSquare,
-  NORMS,
-  real,
-  record,
-  safelyAbove,
-  steepestIn,
-  table,
-} from 'boundlab/functions';
+import { choice, diagonalQuadratic, real, record, safelyAbove, table } from 'boundlab/functions';
+import { largestDual, largestSquare, NORMS, steepestIn } from 'boundlab/internal';
 
 /**
  * `f(X) = |X - target|_F^2/2` on m by n matrices, started at 0. Its smoothness constant in the chosen `norm` is `min(m, n)` for

@@ -5,10 +5,6 @@ import {
   choice,
   huberLink,
   type Link,
-  largestDual,
-  largestSquare,
-  NORMS,
-  type Norm,
   type Problem,
   positive,
   real,
@@ -16,10 +12,9 @@ import {
   safelyAbove,
   separable,
   shifted,
-  steepestIn,
   table,
-  wavySquare,
 } from 'boundlab/functions';
+import { largestDual, largestSquare, NORMS, type Norm, steepestIn, wavySquare } from 'boundlab/internal';
 import { HUBER } from '../formulas.js';
 import { WAVY_MU } from '../pl/wavy-square.js';
 

@@ -1,13 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  largestCurvature,
-  linearNetwork as piece,
-  plainKernels,
-  positive,
-  real,
-  record,
-  table,
-} from 'boundlab/functions';
+import { largestCurvature, positive, real, record, table } from 'boundlab/functions';
+import { linearNetwork as piece, plainKernels } from 'boundlab/internal';
 
 /**
  * The nonconvex loss `f(V, W) = mean_i |W*V*x_i - y_i|^2/2 + ridge/2*(|V|^2 + |W|^2)`, started at V = `inner` and W = `outer`.

@@ -1,19 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  choice,
-  cosine,
-  dualNorm,
-  largestDual,
-  list,
-  NORMS,
-  positive,
-  real,
-  record,
-  ridges,
-  shifted,
-  steepestIn,
-  table,
-} from 'boundlab/functions';
+import { choice, cosine, list, positive, real, record, ridges, shifted, table } from 'boundlab/functions';
+import { dualNorm, largestDual, NORMS, steepestIn } from 'boundlab/internal';
 
 /**
  * `f(X) = sum_i weights_i*(1 - cos(<waves_i, X - target>))`, started at 0, with many local minima and saddles. Its smoothness

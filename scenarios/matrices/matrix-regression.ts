@@ -1,19 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  choice,
-  gram,
-  largestCurvature,
-  largestDual,
-  linearNetwork,
-  NORMS,
-  type Norm,
-  real,
-  record,
-  safelyAbove,
-  shifted,
-  steepestIn,
-  table,
-} from 'boundlab/functions';
+import { choice, largestCurvature, real, record, safelyAbove, shifted, table } from 'boundlab/functions';
+import { gram, largestDual, linearNetwork, NORMS, type Norm, steepestIn } from 'boundlab/internal';
 import { pow, realEigenvalues } from 'boundlab/math';
 
 /**

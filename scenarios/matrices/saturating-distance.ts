@@ -1,16 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  choice,
-  largestDual,
-  NORMS,
-  real,
-  record,
-  saturating,
-  separable,
-  shifted,
-  steepestIn,
-  table,
-} from 'boundlab/functions';
+import { choice, real, record, separable, shifted, table } from 'boundlab/functions';
+import { largestDual, NORMS, saturating, steepestIn } from 'boundlab/internal';
 
 /**
  * The sum of `t^2/(1 + t^2)` over the entries t of `X - target`, started at 0. It is nonconvex, and its gradient vanishes far

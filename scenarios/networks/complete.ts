@@ -1,5 +1,6 @@
 import { network } from 'boundlab';
-import { matrixOrder, mixingMatrix, proportion, record } from 'boundlab/functions';
+import { mixingMatrix, record } from 'boundlab/functions';
+import { matrixOrder, proportion } from 'boundlab/internal';
 
 /**
  * The complete graph on n `nodes`. Each keeps the weight `self`, and divides the rest equally. The only other eigenvalue is

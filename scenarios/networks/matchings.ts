@@ -1,13 +1,6 @@
 import { network } from 'boundlab';
-import {
-  choice,
-  integer,
-  matrixOrder,
-  mixingMatrix,
-  proportion,
-  record,
-  withRandomMatchings,
-} from 'boundlab/functions';
+import { choice, integer, mixingMatrix, record } from 'boundlab/functions';
+import { matrixOrder, proportion, withRandomMatchings } from 'boundlab/internal';
 
 /**
  * The network of MATCHA on a ring or a complete `graph` of n `nodes`, each of which keeps the weight `self`. In each iteration,

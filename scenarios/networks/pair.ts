@@ -1,5 +1,6 @@
 import { network } from 'boundlab';
-import { mixingMatrix, proportion, record } from 'boundlab/functions';
+import { mixingMatrix, record } from 'boundlab/functions';
+import { proportion } from 'boundlab/internal';
 
 /** Two nodes with the given `weight` between them. The second eigenvalue is `1 - 2*weight`. */
 export const pair = network({

@@ -1,5 +1,6 @@
 import { network } from 'boundlab';
-import { matrixOrder, metropolis, proportion, record } from 'boundlab/functions';
+import { record } from 'boundlab/functions';
+import { matrixOrder, metropolis, proportion } from 'boundlab/internal';
 
 /**
  * A path of n `nodes` with the Metropolis weight 1/3 on each edge. Without `laziness`, the mixing rate (the second

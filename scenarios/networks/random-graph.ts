@@ -1,5 +1,6 @@
 import { network } from 'boundlab';
-import { list, metropolis, proportion, real, record } from 'boundlab/functions';
+import { list, real, record } from 'boundlab/functions';
+import { metropolis, proportion } from 'boundlab/internal';
 
 /**
  * A connected graph with Metropolis weights. Node i + 1 is joined to the node at the fraction `parents[i]` of the range 0 to i.

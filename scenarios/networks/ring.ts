@@ -1,5 +1,6 @@
 import { network } from 'boundlab';
-import { matrixOrder, mixingMatrix, proportion, record } from 'boundlab/functions';
+import { mixingMatrix, record } from 'boundlab/functions';
+import { matrixOrder, proportion } from 'boundlab/internal';
 
 /**
  * A cycle of n `nodes`. Each keeps the weight `self`, and gives half of the rest to each neighbor. The eigenvalues are

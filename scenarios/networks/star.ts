@@ -1,5 +1,6 @@
 import { network } from 'boundlab';
-import { matrixOrder, metropolis, proportion, record } from 'boundlab/functions';
+import { record } from 'boundlab/functions';
+import { matrixOrder, metropolis, proportion } from 'boundlab/internal';
 
 /**
  * A star of n `nodes` with the Metropolis weights 1/n. Without `laziness`, the mixing rate (the second largest

@@ -1,5 +1,6 @@
 import { noise } from 'boundlab';
-import { dot, positive, record, unbiasedFacts } from 'boundlab/functions';
+import { positive, record } from 'boundlab/functions';
+import { dot, unbiasedFacts } from 'boundlab/internal';
 
 /**
  * Gaussian noise of the variance `sigma2` in the direction of the gradient. There is no noise at a stationary point, so the

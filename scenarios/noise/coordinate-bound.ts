@@ -2,7 +2,8 @@
  * Computes the constant Ginf, a bound on the maximum norm of the stochastic gradients, which theorems on Adam and
  * AdaGrad use.
  */
-import { lipschitzOf, type Problem, roundedUp } from 'boundlab/functions';
+import type { Problem } from 'boundlab/functions';
+import { lipschitzOf, roundedUp } from 'boundlab/internal';
 
 /**
  * Bounds every coordinate of the gradient plus noise. If the problem gives no `largestPartial`, its Lipschitz constant

@@ -1,7 +1,8 @@
 /** Inexact gradients with adversarial or random errors that need not have mean zero. */
 
 import { noise } from 'boundlab';
-import { choice, dot, ERRORS, errorDirection, real, record } from 'boundlab/functions';
+import { choice, real, record } from 'boundlab/functions';
+import { dot, ERRORS, errorDirection } from 'boundlab/internal';
 
 /**
  * An inexact gradient d with `|d - ∇f(x)| <= eps*|∇f(x)|`. `kind` selects an adversarial error, which attains the bound, or a

@@ -1,7 +1,8 @@
 /** Noise whose variance grows with the optimality gap and with the gradient. It meets its bound with equality. */
 
 import { noise } from 'boundlab';
-import { choice, dot, type Field, type Noise, positive, record, roundedUp, type Scalar } from 'boundlab/functions';
+import { choice, type Field, type Noise, positive, record, type Scalar } from 'boundlab/functions';
+import { dot, roundedUp } from 'boundlab/internal';
 
 /** Each term is absent in half of the instances, so that bounds without it are tested too. */
 const TERMS = {

@@ -1,5 +1,6 @@
 import { noise } from 'boundlab';
-import { real, record, roundedUp } from 'boundlab/functions';
+import { real, record } from 'boundlab/functions';
+import { roundedUp } from 'boundlab/internal';
 
 /** The stochastic gradient `(1 ± size)*∇f(x)` with a random sign. It satisfies strong growth with `rho = 1 + size^2`. */
 export const multiplicative = noise({

@@ -1,5 +1,6 @@
 import { noise } from 'boundlab';
-import { boundedFacts, integer, record, roundedUp, unbiasedFacts } from 'boundlab/functions';
+import { integer, record } from 'boundlab/functions';
+import { boundedFacts, roundedUp, unbiasedFacts } from 'boundlab/internal';
 import { coordinateBound } from './coordinate-bound.js';
 
 /** The exact gradient, as the limiting case of every stochastic setting. `sigma2` is the declared bound on its variance. */

@@ -1,15 +1,8 @@
 /** The noise of mini-batches of size one: the stochastic gradient is that of a uniformly sampled component. */
 
 import { noise } from 'boundlab';
-import {
-  lipschitzOf,
-  meanSquare,
-  plainKernels,
-  record,
-  roundedUp,
-  UNIFORM_SAMPLING,
-  unbiasedFacts,
-} from 'boundlab/functions';
+import { record } from 'boundlab/functions';
+import { lipschitzOf, meanSquare, plainKernels, roundedUp, UNIFORM_SAMPLING, unbiasedFacts } from 'boundlab/internal';
 
 /** The gradient of a uniformly random component. Its properties follow from those of the components. */
 export const uniformSampling = noise({

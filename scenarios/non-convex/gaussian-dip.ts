@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { type Field, gaussianDipLink, real, record, regularizedStep, type Scalar, separable } from 'boundlab/functions';
+import { type Field, real, record, type Scalar, separable } from 'boundlab/functions';
+import { gaussianDipLink, regularizedStep } from 'boundlab/internal';
 
 /** f'' = (1 - x^2) exp(-x^2/2) */
 const curvature = (A: Field, x: Scalar): Scalar => {

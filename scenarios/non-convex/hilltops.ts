@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { type Link, linear, list, mean, real, record, roundedUp, separable, sum } from 'boundlab/functions';
+import { type Link, linear, list, mean, real, record, separable, sum } from 'boundlab/functions';
+import { roundedUp } from 'boundlab/internal';
 
 /** -sqrt(1 + t^2): a hilltop, smooth with constant 1, Lipschitz with constant 1. */
 const hilltop: Link = {

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { factorization, plainKernels, real, record, safelyAbove, table } from 'boundlab/functions';
+import { real, record, safelyAbove, table } from 'boundlab/functions';
+import { factorization, plainKernels } from 'boundlab/internal';
 
 /**
  * The nonconvex function `f(U) = |U*U^T - V*V^T|_F^2/4` with V = `factor`, and the minimum 0 at every rotation of V. On the

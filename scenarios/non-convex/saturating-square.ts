@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { positive, real, record, safelyBelow, saturating, separable } from 'boundlab/functions';
+import { positive, real, record, safelyBelow, separable } from 'boundlab/functions';
+import { saturating } from 'boundlab/internal';
 
 /**
  * The robust loss `f(x) = weight*x^2/(1 + x^2)`, with the minimum 0 at 0 and `L = 2*weight`. It is nonconvex and flat far away,

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { count, sawtooth as piece, positive, real, record } from 'boundlab/functions';
+import { positive, real, record } from 'boundlab/functions';
+import { count, sawtooth as piece } from 'boundlab/internal';
 
 /**
  * The worst smooth nonconvex function for gradient descent with the step size h/L. Its derivative is `L*u` at the ends of

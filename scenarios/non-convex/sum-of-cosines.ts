@@ -3,7 +3,6 @@ import {
   cosine,
   filter,
   largestCurvature,
-  lengthOf,
   list,
   positive,
   real,
@@ -13,6 +12,7 @@ import {
   shifted,
   table,
 } from 'boundlab/functions';
+import { lengthOf } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i w_i*(1 - cos(<a_i, x - center>))` for the `weights` w and the `rows` a. It has many local minima, and the

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { list, twoLayerNetwork as piece, plainKernels, positive, real, record, table } from 'boundlab/functions';
+import { list, positive, real, record, table } from 'boundlab/functions';
+import { twoLayerNetwork as piece, plainKernels } from 'boundlab/internal';
 
 /** max |tanh''| = 4 / (3 sqrt 3), rounded up. */
 const TANH_CURVATURE = 0.7699;

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { boxSet, integer, linearLosses, list, positive, real, record, table } from 'boundlab/functions';
+import { boxSet, integer, list, positive, real, record, table } from 'boundlab/functions';
+import { linearLosses } from 'boundlab/internal';
 
 /**
  * The online losses `l_t(x) = <slopes_t, x>` on the box `[-radius, radius]^d`, repeated cyclically. The best fixed decision is

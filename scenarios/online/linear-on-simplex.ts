@@ -1,7 +1,8 @@
 /** Online linear optimization on the probability simplex. */
 
 import { scenario } from 'boundlab';
-import { linearLosses, type Problem, real, record, simplexSet, table } from 'boundlab/functions';
+import { type Problem, real, record, simplexSet, table } from 'boundlab/functions';
+import { linearLosses } from 'boundlab/internal';
 
 const SIZES = { period: [1, 6], d: [2, 6] } as const;
 

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { boxSet, choice, linearLosses, positive, record } from 'boundlab/functions';
+import { boxSet, choice, positive, record } from 'boundlab/functions';
+import { linearLosses } from 'boundlab/internal';
 
 /**
  * The counterexample to Adam: the losses `slope*C*x`, `-slope*x`, `-slope*x` repeat on `[-radius, radius]`, from the right end.

@@ -1,20 +1,8 @@
 /** Online losses on a cube whose slopes form a piecewise geometric sequence, at any horizon and dimension. */
 
 import { scenario } from 'boundlab';
-import {
-  boxSet,
-  count,
-  generatedAs,
-  type InstanceGenerator,
-  type Losses,
-  type Problem,
-  perField,
-  positive,
-  record,
-  roundedUp,
-  SEGMENT_FIELDS,
-  segmentSequence,
-} from 'boundlab/functions';
+import { boxSet, type InstanceGenerator, type Losses, type Problem, positive, record } from 'boundlab/functions';
+import { count, generatedAs, perField, roundedUp, SEGMENT_FIELDS, segmentSequence } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 type Instance = Readonly<Record<string, number>>;

@@ -1,7 +1,8 @@
 /** Online losses whose coordinates have very different scales. */
 
 import { scenario } from 'boundlab';
-import { generatedAs, integer, type Problem, record } from 'boundlab/functions';
+import { integer, type Problem, record } from 'boundlab/functions';
+import { generatedAs } from 'boundlab/internal';
 import { dimension, spread, weightsOf } from '../large/sizes.js';
 import { linearOnBox } from './linear-on-box.js';
 

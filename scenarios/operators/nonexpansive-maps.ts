@@ -1,7 +1,8 @@
 /** Maps for fixed-point iterations. */
 
 import { scenario } from 'boundlab';
-import { type Field, list, positive, real, record, type Scalar, turned } from 'boundlab/functions';
+import { type Field, list, positive, real, record, type Scalar } from 'boundlab/functions';
+import { turned } from 'boundlab/internal';
 import { PLANES } from '../formulas.js';
 
 /**

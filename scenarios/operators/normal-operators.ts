@@ -1,20 +1,8 @@
 /** Linear operators that scale and rotate orthogonal planes. They include the gradient fields of bilinear games. */
 
 import { scenario } from 'boundlab';
-import {
-  type Facts,
-  type InvariantPlane,
-  largestModulus,
-  leastInverse,
-  leastReal,
-  list,
-  normalOperator,
-  type Operator,
-  type Problem,
-  positive,
-  real,
-  record,
-} from 'boundlab/functions';
+import { type Facts, list, type Operator, type Problem, positive, real, record } from 'boundlab/functions';
+import { type InvariantPlane, largestModulus, leastInverse, leastReal, normalOperator } from 'boundlab/internal';
 import { PLANES } from '../formulas.js';
 
 const plane = record({ real: positive(0.05, 5), imaginary: real(-5, 5) }, {});

@@ -1,14 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  plainKernels,
-  positive,
-  real,
-  record,
-  safelyBelow,
-  separableFlow,
-  threeSlopes,
-  threeSlopesFlow,
-} from 'boundlab/functions';
+import { positive, real, record, safelyBelow } from 'boundlab/functions';
+import { plainKernels, separableFlow, threeSlopes, threeSlopesFlow } from 'boundlab/internal';
 
 /**
  * A nonconvex PL function of one variable with a known gradient flow. Its second derivative is `-q*L` between s and 2s, and L

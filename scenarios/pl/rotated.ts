@@ -21,8 +21,8 @@ import {
   separable,
   square,
   sum,
-  wavySquare,
 } from 'boundlab/functions';
+import { wavySquare } from 'boundlab/internal';
 import { HUBER, REFLECTION } from '../formulas.js';
 import { curvatures } from '../strongly-convex/coordinate-quadratic.js';
 import { WAVY_GAMMA, WAVY_MU } from './wavy-square.js';

@@ -9,11 +9,9 @@ import {
   safelyBelow,
   shifted,
   smallestCurvature,
-  sumOfSquares,
-  sumOfSquaresHessian,
   table,
-  transposed,
 } from 'boundlab/functions';
+import { sumOfSquares, sumOfSquaresHessian, transposed } from 'boundlab/internal';
 
 /** Certified smallest eigenvalue of A A^T / n. */
 const smallestEigenvalueOf = (rows: readonly number[][]): number =>

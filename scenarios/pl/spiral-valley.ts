@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { plainKernels, positive, real, record, SPIRAL, safelyAbove, safelyBelow, spiral } from 'boundlab/functions';
+import { positive, real, record, safelyAbove, safelyBelow } from 'boundlab/functions';
+import { plainKernels, SPIRAL, spiral } from 'boundlab/internal';
 
 /**
  * The smoothness and Polyak-Lojasiewicz (PL) constants of `spiral(1)`. The true values are 35.709... and 0.015889...,

@@ -1,7 +1,8 @@
 /** A finite sum of non-convex PL functions, whose mean has a smaller PL constant than each of them. */
 
 import { scenario } from 'boundlab';
-import { list, planted, positive, real, record, safelyAbove, safelyBelow, separable, waves } from 'boundlab/functions';
+import { list, positive, real, record, safelyAbove, safelyBelow, separable } from 'boundlab/functions';
+import { planted, waves } from 'boundlab/internal';
 
 /** An upper bound on -sin(t)/t, whose maximum is 0.21723... */
 const SINC_DEPTH = 0.2173;

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { wavySquare as link, positive, real, record, safelyBelow, separable } from 'boundlab/functions';
+import { positive, real, record, safelyBelow, separable } from 'boundlab/functions';
+import { wavySquare as link } from 'boundlab/internal';
 
 /**
  * A PL constant of t^2 + 3 sin^2 t: the least of f'^2 / (2 f) is 0.17549... Certified in test/scenarios/pl.slow.ts, by a

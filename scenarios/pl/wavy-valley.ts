@@ -1,15 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  filter,
-  wavySquare as link,
-  list,
-  positive,
-  real,
-  record,
-  rotated,
-  safelyBelow,
-  separable,
-} from 'boundlab/functions';
+import { filter, list, positive, real, record, rotated, safelyBelow, separable } from 'boundlab/functions';
+import { wavySquare as link } from 'boundlab/internal';
 import { REFLECTION } from '../formulas.js';
 import { WAVY_MU } from './wavy-square.js';
 

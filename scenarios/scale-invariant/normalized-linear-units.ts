@@ -1,17 +1,8 @@
 /** Losses of a linear unit that is followed by a normalization layer. */
 
 import { scenario } from 'boundlab';
-import {
-  filter,
-  type InstanceGenerator,
-  list,
-  mean,
-  normalizedLinear,
-  positive,
-  real,
-  record,
-  table,
-} from 'boundlab/functions';
+import { filter, type InstanceGenerator, list, mean, positive, real, record, table } from 'boundlab/functions';
+import { normalizedLinear } from 'boundlab/internal';
 
 interface Data {
   readonly slopes: number[][];

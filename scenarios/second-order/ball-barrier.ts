@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { dot, filter, generic, list, positive, real, record } from 'boundlab/functions';
+import { filter, generic, list, positive, real, record } from 'boundlab/functions';
+import { dot } from 'boundlab/internal';
 
 /**
  * The barrier `f(x) = -scale*log(1 - |x|^2)` of the unit ball, with the minimum 0 at 0. It is self-concordant with the constant

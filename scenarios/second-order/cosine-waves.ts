@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { cosine, list, positive, real, record, regularizedStep, separable, smallest } from 'boundlab/functions';
+import { cosine, list, positive, real, record, separable } from 'boundlab/functions';
+import { regularizedStep, smallest } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i weights_i*(1 - cos(x_i))`, which has maxima, saddles and the minimum 0 at 0. Its Hessian is Lipschitz with the

@@ -1,15 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  cubicSum,
-  cubicSumNewton,
-  cubicSumStep,
-  list,
-  positive,
-  real,
-  record,
-  safelyAbove,
-  smallest,
-} from 'boundlab/functions';
+import { list, positive, real, record, safelyAbove } from 'boundlab/functions';
+import { cubicSum, cubicSumNewton, cubicSumStep, smallest } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 /**

@@ -1,20 +1,8 @@
 /** A finite sum of strongly convex components with Lipschitz Hessians, for stochastic Newton methods. */
 
 import { scenario } from 'boundlab';
-import {
-  cubicSum,
-  integer,
-  linear,
-  list,
-  mean,
-  meanSquare,
-  positive,
-  real,
-  record,
-  safelyAbove,
-  sum,
-  table,
-} from 'boundlab/functions';
+import { integer, linear, list, mean, positive, real, record, safelyAbove, sum, table } from 'boundlab/functions';
+import { cubicSum, meanSquare } from 'boundlab/internal';
 
 /**
  * `f_i(x) = sum_j (curvatures_ij/2*x_j^2 + M_i/6*|x_j|^3) + <t_i, x>`. The t_i are the cyclic differences of the integer

@@ -7,14 +7,12 @@ import {
   positive,
   real,
   record,
-  regularizedStep,
   type Scalar,
   safelyAbove,
   safelyBelow,
   separable,
-  smallest,
-  wavySquare,
 } from 'boundlab/functions';
+import { regularizedStep, smallest, wavySquare } from 'boundlab/internal';
 import { WAVY_MU } from '../pl/wavy-square.js';
 
 /**

@@ -12,9 +12,9 @@ import {
   safelyAbove,
   shifted,
   sum,
-  sumOfSquares,
   table,
 } from 'boundlab/functions';
+import { sumOfSquares } from 'boundlab/internal';
 import { LASSO_TERM } from '../formulas.js';
 
 /**

@@ -1,7 +1,8 @@
 /** The strongly convex problem of the survey. It is not quadratic, since many methods are better on quadratics. */
 
 import { scenario } from 'boundlab';
-import { generatedAs, piecewiseQuadratic, positive, record, safelyBelow, separable } from 'boundlab/functions';
+import { positive, record, safelyBelow, separable } from 'boundlab/functions';
+import { generatedAs, piecewiseQuadratic } from 'boundlab/internal';
 import { COMPONENTS, TILTED, WEIGHTED, withTilts, withWeights } from '../large/components.js';
 import { alternatingPoint, dimension, weightsOf } from '../large/sizes.js';
 

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { count, diagonalQuadratic, positive, real, record } from 'boundlab/functions';
+import { diagonalQuadratic, positive, real, record } from 'boundlab/functions';
+import { count } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 /**

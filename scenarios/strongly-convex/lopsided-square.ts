@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { halfSquare, list, positive, real, record, separable, sum } from 'boundlab/functions';
+import { list, positive, real, record, separable, sum } from 'boundlab/functions';
+import { halfSquare } from 'boundlab/internal';
 
 /**
  * A separable function with the second derivative `curvature` for positive coordinates, and `low` times that for negative ones.

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { matrixOrder, positive, quadraticForm, record } from 'boundlab/functions';
+import { positive, quadraticForm, record } from 'boundlab/functions';
+import { matrixOrder } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 /**

@@ -1,6 +1,5 @@
 import { scenario } from 'boundlab';
 import {
-  constant,
   filter,
   largestCurvature,
   list,
@@ -11,10 +10,9 @@ import {
   shifted,
   smallestCurvature,
   sum,
-  sumOfSquares,
-  sumOfSquaresHessian,
   table,
 } from 'boundlab/functions';
+import { constant, sumOfSquares, sumOfSquaresHessian } from 'boundlab/internal';
 
 /** Certified smallest eigenvalue of A^T A / n. */
 const smallestEigenvalueOf = (rows: readonly number[][]): number => safelyBelow(smallestCurvature(rows) / rows.length);

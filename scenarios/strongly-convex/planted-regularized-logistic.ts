@@ -3,7 +3,6 @@ import {
   diagonalQuadratic,
   largestCurvature,
   list,
-  logisticDivergence,
   positive,
   real,
   record,
@@ -12,6 +11,7 @@ import {
   sum,
   table,
 } from 'boundlab/functions';
+import { logisticDivergence } from 'boundlab/internal';
 import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 
 /**

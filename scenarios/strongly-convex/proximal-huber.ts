@@ -4,18 +4,8 @@
  */
 
 import { scenario } from 'boundlab';
-import {
-  boxCorner,
-  boxSet,
-  huberLink,
-  linear,
-  list,
-  positive,
-  real,
-  record,
-  safelyAbove,
-  sum,
-} from 'boundlab/functions';
+import { boxSet, huberLink, linear, list, positive, real, record, safelyAbove, sum } from 'boundlab/functions';
+import { boxCorner } from 'boundlab/internal';
 import { HUBER } from '../formulas.js';
 import { twoCurvatures } from '../pl/rotated.js';
 

@@ -1,5 +1,6 @@
 import { scenario } from 'boundlab';
-import { decay, diagonalQuadratic, list, positive, real, record, separableFlow } from 'boundlab/functions';
+import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functions';
+import { decay, separableFlow } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i spectrum_i/2*x_i^2`, whose L and mu are exactly the extreme eigenvalues. For methods that are invariant under

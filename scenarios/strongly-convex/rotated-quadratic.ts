@@ -7,11 +7,11 @@ import {
   positive,
   real,
   record,
-  reflect,
   rotated,
   type Scalar,
   shifted,
 } from 'boundlab/functions';
+import { reflect } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i spectrum_i/2*y_i^2`, where y is `x - center` reflected along `first` and `second`. The Hessian is dense, and L

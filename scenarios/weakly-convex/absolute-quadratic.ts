@@ -2,8 +2,6 @@ import { scenario } from 'boundlab';
 import {
   boxSet,
   type Field,
-  lengthOf,
-  absoluteQuadratic as link,
   list,
   positive,
   real,
@@ -12,6 +10,7 @@ import {
   safelyAbove,
   separable,
 } from 'boundlab/functions';
+import { lengthOf, absoluteQuadratic as link } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i weights_i*|x_i^2 - root^2|` on the box with the half-width `side = boxRatio*root`, started at `side*relativeStart`. It

@@ -2,18 +2,15 @@ import { scenario } from 'boundlab';
 import {
   boxSet,
   type Field,
-  lengthOf,
   list,
-  minimaxConcave,
-  penaltyFlow,
   positive,
   real,
   record,
   type Scalar,
   safelyAbove,
   separable,
-  separableFlow,
 } from 'boundlab/functions';
+import { lengthOf, minimaxConcave, penaltyFlow, separableFlow } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i weights_i*p(x_i)`, where `p(t) = |t| - t^2/(2*width)` up to `|t| = width`, and p is constant beyond. It is

@@ -1,16 +1,6 @@
 import { scenario } from 'boundlab';
-import {
-  boxSet,
-  filter,
-  largestCurvature,
-  lengthOf,
-  list,
-  phaseRetrieval,
-  real,
-  record,
-  safelyAbove,
-  table,
-} from 'boundlab/functions';
+import { boxSet, filter, largestCurvature, list, real, record, safelyAbove, table } from 'boundlab/functions';
+import { lengthOf, phaseRetrieval } from 'boundlab/internal';
 
 /** Half the side of the box that signal and start lie in. */
 const SIDE = 3;

@@ -9,6 +9,7 @@ const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta
 
 const OPTIONS: TypeDocOptions & PluginOptions = {
   entryPoints: [pathOf('../../src/*.ts')],
+  exclude: [pathOf('../../src/internal.ts')],
   tsconfig: pathOf('tsconfig.json'),
   plugin: ['typedoc-plugin-markdown'],
   router: 'module',

@@ -26,7 +26,13 @@ function formationError(rows: Rows, matrix: Rows): number {
 }
 
 /**
- * Returns an upper bound on the largest eigenvalue of the Gram matrix, which is L for least squares with these rows.
+ * Returns an upper bound on the largest eigenvalue of `sum_i weights_i*a_i*a_i^T`, including rounding errors. This is L for
+ * `ridges(square, rows, offsets, weights)`.
+ *
+ * @param rows - The n >= 1 vectors `a_i`, each of length d.
+ * @param weights - The n weights, none negative. Default: ones.
+ * @example
+ * largestCurvature([[1, 0], [0, 2]]); // 4
  */
 export function largestCurvature(rows: Rows, weights?: readonly number[]): number {
   const matrix = gram(rows, weights);
@@ -34,20 +40,34 @@ export function largestCurvature(rows: Rows, weights?: readonly number[]): numbe
 }
 
 /**
- * Returns a lower bound on the smallest eigenvalue of the Gram matrix. It is not positive if the rows may be rank
- * deficient.
+ * Returns a lower bound on the smallest eigenvalue of the same matrix as in {@link largestCurvature}, which is mu for least squares.
+ * It is not positive if the rows may be rank deficient.
+ *
+ * @example
+ * smallestCurvature([[1, 0], [0, 2]]); // 1
  */
 export function smallestCurvature(rows: Rows, weights?: readonly number[]): number {
   const matrix = gram(rows, weights);
   return smallestEigenvalue(matrix) - formationError(rows, matrix);
 }
 
-/** Increases a positive upper bound enough to cover the rounding errors of a short sum. `roundedUp` has an eighth of this margin. */
+/**
+ * Increases a positive upper bound by 32 units of relative rounding, which covers a short sum. Use it for a computed constant such
+ * as L, because a counterexample is confirmed in high precision, where a constant that was rounded down is false.
+ *
+ * @example
+ * safelyAbove(0.1 + 0.7) >= 0.8; // true
+ */
 export function safelyAbove(x: number): number {
   return x * (1 + 32 * Number.EPSILON);
 }
 
-/** Decreases a positive lower bound in the same way. */
+/**
+ * Decreases a positive lower bound, such as mu, by the same relative amount as {@link safelyAbove}.
+ *
+ * @example
+ * safelyBelow(0.1 + 0.2) <= 0.3; // true
+ */
 export function safelyBelow(x: number): number {
   return x * (1 - 32 * Number.EPSILON);
 }

@@ -39,10 +39,9 @@ it.each(ENTRY_POINTS)('has a docstring for every export of $name', ({ exports })
   expect(undocumented.map(({ name }) => name)).toEqual([]);
 });
 
-it('has an example for every function of the root', () => {
-  const functions = ENTRY_POINTS[0].exports.filter(
-    ({ symbol }) => checker.getTypeOfSymbol(symbol).getCallSignatures().length > 0,
-  );
+it.each(['boundlab', 'boundlab/functions'])('has an example for every function of %s', (entry) => {
+  const { exports } = ENTRY_POINTS.find(({ name }) => name === entry)!;
+  const functions = exports.filter(({ symbol }) => checker.getTypeOfSymbol(symbol).getCallSignatures().length > 0);
   expect(functions).not.toHaveLength(0);
   expect(functions.filter(({ symbol }) => examplesOf(symbol).length === 0).map(({ name }) => name)).toEqual([]);
 });

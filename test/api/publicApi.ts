@@ -7,7 +7,7 @@ export const pathOf = (name: string): string => fileURLToPath(new URL(`../../${n
 
 const { exports } = JSON.parse(readFileSync(pathOf('package.json'), 'utf8'));
 const files = Object.entries<{ types?: string }>(exports).flatMap(([subpath, { types }]) =>
-  types
+  types && subpath !== './internal'
     ? [
         {
           name: `boundlab${subpath.slice(1)}`,
@@ -31,7 +31,7 @@ export interface Export {
   readonly symbol: ts.Symbol;
 }
 
-/** The entry points, each with its exports in alphabetical order. */
+/** The public entry points, each with its exports in alphabetical order. */
 export const ENTRY_POINTS = files.map(({ name, file }) => ({
   name,
   file,

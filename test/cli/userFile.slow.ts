@@ -209,6 +209,19 @@ describe('a scenario in a file', () => {
     expect(verdict.scenarios.map(({ name }) => name)).toContain('steep-valley');
   });
 
+  it.each([
+    ['dim: 2', 'dim: 3', 'dim is 3, but the objective has dimension 2'],
+    ['    start,', '    start: [1],', 'start: error: expected a list of length 2, got length 1'],
+    ['minimizer: [0, 0]', 'minimizer: [0]', 'minimizer: error: expected a list of length 2, got length 1'],
+    [/objective: (.*),/, 'objective: { ...$1, over() {} },', 'objective: error: unknown field "over"'],
+    ['import { list', 'export { planted } from "boundlab/functions"; import { list', "from 'boundlab/internal'"],
+  ])('is refused if %s becomes %s', async (right, wrong, message) => {
+    const folder = emptyFolder();
+    const path = writeText(folder, 'valley.ts', SCENARIO.replace(right, wrong));
+    const ended = await boundlab(['check', path, '--quiet'], folder);
+    expect(ended).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
+  });
+
   it('is reported as invalid if it declares a wrong constant, while the theorem is not refuted', async () => {
     const folder = emptyFolder();
     const path = writeText(folder, 'valley.ts', LIE);

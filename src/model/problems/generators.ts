@@ -79,6 +79,10 @@ function reject(path: string, expected: string, received: string): never {
   throw new InstanceError({ where: path, expected, received });
 }
 
+function rejectRange(where: string, expected: string, min: number, max: number): never {
+  throw new DefinitionError({ where, expected, received: `min = ${min} and max = ${max}` });
+}
+
 /** A real number is drawn from a grid with this many intervals. */
 const GRID_INTERVALS = 1 << 24;
 
@@ -143,10 +147,12 @@ function complexity(x: number): number {
 /**
  * Builds a uniform generator of numbers from `min` to `max`.
  *
+ * @throws {@link DefinitionError} unless `min <= max`.
  * @example
  * real(-5, 5);
  */
 export function real(min: number, max: number): InstanceGenerator<number> {
+  if (!(min <= max)) rejectRange('real', 'min <= max', min, max);
   return continuous(
     min,
     max,
@@ -159,27 +165,32 @@ export function real(min: number, max: number): InstanceGenerator<number> {
 /**
  * Builds a log-uniform generator of positive numbers from `min` to `max`, for constants such as L and mu.
  *
+ * @throws {@link DefinitionError} unless `0 < min <= max`.
  * @example
  * positive(0.1, 10);
  */
 export function positive(min = 0.01, max = 100): InstanceGenerator<number> {
+  if (!(0 < min && min <= max)) rejectRange('positive', '0 < min <= max', min, max);
   const span = Math.log(max / min);
   return continuous(
     min,
     max,
     'log',
     (u) => min * Math.exp(u * span),
-    (x) => Math.log(x / min) / span,
+    (x) => (max === min ? 0 : Math.log(x / min) / span),
   );
 }
 
 /**
  * Builds a generator of integers from `min` to `max`, inclusive. It favors small values and the ends.
  *
+ * @throws {@link DefinitionError} unless the ends are integers with `min <= max`.
  * @example
  * integer(1, 10);
  */
 export function integer(min: number, max: number): InstanceGenerator<number> {
+  const hasIntegerEnds = Math.round(min) === min && Math.round(max) === max;
+  if (!(hasIntegerEnds && min <= max)) rejectRange('integer', 'integers with min <= max', min, max);
   const clip = (x: number): number => Math.min(max, Math.max(min, Math.round(x)));
   return {
     form: { kind: 'number', min, max, scale: 'linear', isInteger: true },
@@ -204,7 +215,7 @@ export function integer(min: number, max: number): InstanceGenerator<number> {
 }
 
 /**
- * Builds a generator of one of the given values.
+ * Builds a generator of one of the given values. Shrinking prefers the earlier ones.
  *
  * @example
  * choice('spectral', 'entries');
@@ -225,6 +236,7 @@ export function choice<const T extends string | number | boolean>(...options: re
 /**
  * Builds a generator of lists. `size` names the length, whose range the enclosing {@link record} gives.
  *
+ * @throws {@link DefinitionError} when a value is drawn, if no enclosing record has this size.
  * @example
  * record({ start: list('d', real(-5, 5)) }, { d: [1, 4] });
  */
@@ -232,7 +244,13 @@ export function list<T>(size: string, item: InstanceGenerator<T>): InstanceGener
   return {
     form: { kind: 'list', size, item },
     draw: (sizes) => {
-      const length = sizes[size]!;
+      const length = sizes[size];
+      if (length === undefined)
+        throw new DefinitionError({
+          where: 'list',
+          problem: `the length "${size}" has no range`,
+          advice: `Give it to the enclosing record, as in record({ ... }, { ${size}: [1, 4] }).`,
+        });
       return fc.array(item.draw(sizes), { minLength: length, maxLength: length });
     },
     check(value, path, sizes, beyond) {
@@ -267,7 +285,7 @@ export function tuple<T>(items: readonly InstanceGenerator<T>[]): InstanceGenera
 }
 
 /**
- * Builds a generator of matrices, with named numbers of rows and columns.
+ * Builds a generator of matrices, as lists of rows. `rows` and `columns` name two lengths, as in {@link list}.
  *
  * @example
  * record({ rows: table('n', 'd', real(-1, 1)) }, { n: [2, 6], d: [1, 3] });
@@ -282,7 +300,7 @@ type Values<F> = { [K in keyof F]: Data<F[K]> };
 /**
  * Builds a generator of objects.
  *
- * @param sizes - The range of each named length. Lists with the same name are drawn and shrunk together.
+ * @param sizes - The minimum and maximum of each named length. Lists with the same name are drawn and shrunk together.
  * @example
  * record({ L: positive(0.1, 10), start: list('d', real(-5, 5)) }, { d: [1, 4] });
  */
@@ -378,6 +396,7 @@ export class FilterExhausted extends InstanceError {}
  * Restricts a generator to the values that pass a test.
  *
  * @param expected - Describes the valid values, for error messages.
+ * @throws {@link InstanceError} when a value is drawn, if 10,000 values in a row fail the test.
  * @example
  * filter(real(-1, 1), 'a nonzero number', (x) => x !== 0);
  */

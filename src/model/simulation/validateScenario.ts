@@ -7,11 +7,13 @@
 
 import { DefinitionError, formatValue, ScenarioError, UnsupportedError } from '../../common/errors.js';
 import { ownValue, suggestKnown } from '../../common/suggestions.js';
+import { type Check, callable, checkFields, flag, integer, record } from '../../common/validateFields.js';
 import { plainKernels } from '../../numerics/kernels.js';
 import { hash, type Stream, stream } from '../../numerics/random.js';
 import { type Assumption, AXES, fieldOf } from '../problems/assumption.js';
+import { expectLength } from '../problems/expectLength.js';
 import { sample } from '../problems/generators.js';
-import type { Problem } from '../problems/problem.js';
+import type { Objective, Problem } from '../problems/problem.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Scenario } from '../problems/scenario.js';
 import { buildSetup, type TestCase, type TheoremUnderTest } from './prepareTestCase.js';
@@ -76,16 +78,34 @@ export function auditScenario(
   };
 }
 
-/** Scenarios in JavaScript are not type-checked, so `build` could return anything as the objective. */
+const OBJECTIVE_FIELDS: Readonly<Record<keyof Objective, Check>> = {
+  dim: integer(1),
+  float64: callable,
+  inArithmetic: callable,
+  isQuadratic: flag,
+  diagonal: record,
+  form: record,
+  ridges: record,
+};
+
+/** A user's scenario is not type-checked when it is loaded, so `build` could return any objective, of any dimension. */
 function expectObjective({ problem }: ProblemSetup, name: string): void {
   const f: unknown = problem?.objective;
-  if (f === undefined || typeof (f as Problem['objective'])?.float64 === 'function') return;
-  throw new DefinitionError({
-    where: `scenario ${name}, build`,
-    expected: 'an objective, such as diagonalQuadratic([1]) from boundlab/functions',
-    received:
-      f === null || typeof f !== 'object' ? formatValue(f) : `an object of ${Object.keys(f).join(', ') || 'nothing'}`,
-  });
+  if (!problem || f === undefined) return;
+  const where = `scenario ${name}, build`;
+  if (typeof (f as Objective | null)?.float64 !== 'function')
+    throw new DefinitionError({
+      where,
+      expected: 'an objective, such as diagonalQuadratic([1]) from boundlab/functions',
+      received:
+        f === null || typeof f !== 'object' ? formatValue(f) : `an object of ${Object.keys(f).join(', ') || 'nothing'}`,
+    });
+  checkFields(f, OBJECTIVE_FIELDS, `${where}, objective`);
+  const { dim, start, minimizer = start, objective } = problem;
+  if (objective?.dim !== dim)
+    throw new DefinitionError({ where, problem: `dim is ${dim}, but the objective has dimension ${objective?.dim}` });
+  expectLength(`${where}, start`, start, dim);
+  expectLength(`${where}, minimizer`, minimizer, dim);
 }
 
 /**

@@ -1,4 +1,5 @@
-import { type Stream, stream } from 'boundlab/functions';
+import type { Stream } from 'boundlab/functions';
+import { stream } from 'boundlab/internal';
 import { binomial, normalCdf } from 'boundlab/math';
 
 /** A posterior Q on a sample: empirical risk r and true risk R of the hypothesis drawn from it, and KL(Q || P). */

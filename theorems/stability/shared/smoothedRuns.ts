@@ -1,6 +1,6 @@
 /** Two runs of SGD on a Gaussian-smoothed loss, on samples that differ in one example. */
 import { computation, on } from 'boundlab';
-import { countWork } from 'boundlab/functions';
+import { countWork } from 'boundlab/internal';
 import { addScaled, dot, mean, norm, outcomesOrSample, type Rows, tabulate } from 'boundlab/math';
 import { smoothed } from './smoothed.js';
 

@@ -10,7 +10,8 @@ const WORK_PER_ENTRY = 10;
 const MAX_OUTCOMES = 1024;
 
 /**
- * Lists all sequences of n options.
+ * Lists all `options.length^n` sequences of n options. The first position varies fastest. Inside a check, a list that exceeds the
+ * budget of work aborts the run; {@link outcomesOrSample} avoids that.
  *
  * @example
  * outcomes([0, 1], 2); // [[0, 0], [1, 0], [0, 1], [1, 1]]

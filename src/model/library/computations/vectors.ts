@@ -35,11 +35,11 @@ export function sum(x: RealVector): number {
   return total;
 }
 
-/** Computes the mean of the entries of a vector. */
+/** Computes the mean of the entries of a vector. It is NaN for an empty one. */
 export const mean = (x: RealVector): number => sum(x) / x.length;
 export { dot };
 
-/** Computes the mean of the squared entries of a vector. */
+/** Computes the mean of the squared entries of a vector. It is NaN for an empty one. */
 export const meanSquare = (x: RealVector): number => dot(x, x) / x.length;
 
 /**

@@ -5,8 +5,18 @@ import type { Field } from '../../../numerics/spaces/space.js';
 import type { FieldFunction, FloatFunction, Objective } from '../problem.js';
 
 /**
- * Builds an objective on R^dim from one implementation for all arithmetics, including float64. It is slower than a dedicated
- * float64 kernel.
+ * Builds any objective on R^dim from one implementation for all arithmetics, including float64. It is slower than the other
+ * building blocks, which have a float64 kernel.
+ *
+ * @param inArithmetic - Returns f and its gradient in the arithmetic `A`. `gradient` overwrites `out`; `x` and `out` have length `dim`.
+ * @example
+ * // f(x) = exp(x), which is its own derivative.
+ * generic(1, (A) => ({
+ *   value: ([x]) => A.exp(x),
+ *   gradient([x], out) {
+ *     out[0] = A.exp(x);
+ *   },
+ * }));
  */
 export function generic(dim: number, inArithmetic: (A: Field) => FieldFunction): Objective {
   return { dim, inArithmetic, float64: () => inArithmetic(floatField) as unknown as FloatFunction };

@@ -1,10 +1,14 @@
 /** A quadratic with a diagonal Hessian, as a building block of test problems. */
 
+import { expectLength } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 
 /**
- * Builds `f(x) = sum_i spectrum_i/2*(x_i - center_i)^2`. The default center is 0.
+ * Builds `f(x) = sum_i spectrum_i/2*(x_i - center_i)^2`. Its L is the largest curvature, and its mu the smallest.
  *
+ * @param spectrum - The d curvatures, in F/X^2.
+ * @param center - The stationary point, of length d. Default: 0.
+ * @throws {@link DefinitionError} if the lengths differ.
  * @example
  * diagonalQuadratic([1, 0.1]).dim; // 2
  */
@@ -12,6 +16,7 @@ export function diagonalQuadratic(
   spectrum: readonly number[],
   center: readonly number[] = spectrum.map(() => 0),
 ): Objective {
+  expectLength('diagonalQuadratic, center', center, spectrum.length);
   return {
     dim: spectrum.length,
     isQuadratic: true,

@@ -2,7 +2,13 @@
 
 import type { Proximal } from '../problem.js';
 
-/** Builds `h(x) = weight*|x|_1`, whose proximal step is soft thresholding. */
+/**
+ * Builds `h(x) = weight*|x|_1` in any dimension, for the field `proximal` of a problem. Its proximal step is soft thresholding.
+ *
+ * @param weight - A number >= 0, in F/X.
+ * @example
+ * l1Norm(0.1);
+ */
 export function l1Norm(weight: number): Proximal {
   return {
     value: (A, x) =>

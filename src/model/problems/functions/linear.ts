@@ -3,7 +3,13 @@
 import type { Objective } from '../problem.js';
 import { dot } from './fieldVectors.js';
 
-/** Builds `f(x) = <slope, x>`. */
+/**
+ * Builds `f(x) = <slope, x>`.
+ *
+ * @param slope - The gradient, of length d, in F/X.
+ * @example
+ * sum([diagonalQuadratic([1, 4]), linear([1, 0])]).dim; // 2
+ */
 export function linear(slope: readonly number[]): Objective {
   return {
     dim: slope.length,

@@ -22,14 +22,20 @@ export interface Link {
   inArithmetic(A: Field): { value(t: Scalar): Scalar; slope(t: Scalar): Scalar };
 }
 
-/** The link function `t^2/2`. */
+/** The link function `t^2/2`. It is 1-smooth and 1-strongly convex. */
 export const square: Link = {
   value: (t) => (t * t) / 2,
   slope: (t) => t,
   inArithmetic: (A) => ({ value: (t) => A.div(A.mul(t, t), A.of(2)), slope: (t) => t }),
 };
 
-/** Builds the link function `|t|`, with the subgradient `atZero` at 0. */
+/**
+ * Builds the link function `|t|`. It is convex and 1-Lipschitz.
+ *
+ * @param atZero - The subgradient at 0.
+ * @example
+ * absolute(1).slope(0); // 1
+ */
 export function absolute(atZero: -1 | 0 | 1 = 0): Link {
   return {
     value: Math.abs,
@@ -39,10 +45,14 @@ export function absolute(atZero: -1 | 0 | 1 = 0): Link {
 }
 
 /**
- * Builds the Huber function: `t^2/2` for `|t| <= kink`, and `kink*|t| - kink^2/2` otherwise. It is 1-smooth and
- * `kink`-Lipschitz.
+ * Builds the Huber function: `t^2/2` for `|t| <= kink`, and `kink*|t| - kink^2/2` otherwise. It is convex, 1-smooth and
+ * `max(kink, left)`-Lipschitz.
  *
+ * @param kink - A number >= 0, in the units of t.
  * @param left - For an asymmetric function, the distance from 0 at which the quadratic part ends on the negative side.
+ * @example
+ * huberLink(1).value(3); // 2.5
+ * @see Huber (1964), "Robust estimation of a location parameter".
  */
 export function huberLink(kink: number, left = kink): Link {
   const inside = (t: number): number => Math.min(Math.max(t, -left), kink);

@@ -2,14 +2,22 @@
 
 import { clear } from '../../../numerics/kernels.js';
 import type { Scalar } from '../../../numerics/spaces/space.js';
+import { countColumns } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 
 /**
- * Builds `f(x) = t*log(mean_i exp(<a_i, x>/t))` for the `rows` `a_i` and the `temperature` t. If the rows sum to 0, it has the
- * minimum 0 at 0. Its smoothness constant is `max_ij |a_i - a_j|^2/(4*t)`, and its Lipschitz constant is `max_i |a_i|`.
+ * Builds `f(x) = t*log(mean_i exp(<a_i, x>/t))`. If the rows sum to 0, it has the minimum 0 at 0. Its smoothness constant is
+ * `max_ij |a_i - a_j|^2/(4*t)`, and its Lipschitz constant is `max_i |a_i|`.
+ *
+ * @param rows - The n vectors `a_i`, each of length d, in F/X.
+ * @param temperature - The number t > 0, in F.
+ * @throws {@link DefinitionError} if there is no row, or the rows differ in length.
+ * @example
+ * logSumExp([[1], [-1]], 0.5).dim; // 1
+ * @see Nesterov (2005), "Smooth minimization of non-smooth functions".
  */
 export function logSumExp(rows: readonly (readonly number[])[], temperature: number): Objective {
-  const dim = rows[0].length;
+  const dim = countColumns('logSumExp, rows', rows);
   const n = rows.length;
   return {
     dim,

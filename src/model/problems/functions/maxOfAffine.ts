@@ -1,18 +1,25 @@
 /** Convex piecewise linear objectives. */
 
 import type { Scalar } from '../../../numerics/spaces/space.js';
+import { countColumns, expectLength } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 
 /**
- * Builds `f(x) = max_i (<a_i, x> - b_i)` for the `rows` `a_i` and the `offsets` `b_i`. The subgradient is the first active row,
- * and the Lipschitz constant is `max_i |a_i|`. It has the minimum 0 at 0 if no offset is negative and the rows with the offset 0
- * have 0 in their convex hull.
+ * Builds `f(x) = max_i (<a_i, x> - b_i)`. The subgradient is the first active row, and the Lipschitz constant is `max_i |a_i|`.
+ * It has the minimum 0 at 0 if no offset is negative and the rows with the offset 0 have 0 in their convex hull.
+ *
+ * @param rows - The n vectors `a_i`, each of length d, in F/X.
+ * @param offsets - The n numbers `b_i`, in F. Default: zeros.
+ * @throws {@link DefinitionError} if there is no row, or the lengths do not agree.
+ * @example
+ * maxOfAffine([[1], [-2]]).dim; // 1
  */
 export function maxOfAffine(
   rows: readonly (readonly number[])[],
   offsets: readonly number[] = rows.map(() => 0),
 ): Objective {
-  const dim = rows[0].length;
+  const dim = countColumns('maxOfAffine, rows', rows);
+  expectLength('maxOfAffine, offsets', offsets, rows.length);
   return {
     dim,
     float64(kernels) {

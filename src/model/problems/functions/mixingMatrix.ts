@@ -14,7 +14,11 @@ const accuracy = (nodes: number): number => 16 * nodes * Number.EPSILON;
  * Builds a network from the weights of its edges; the diagonal makes each row sum to 1. The matrix is exactly symmetric and
  * doubly stochastic, and the mixing rate `max(|lambda_2|, |lambda_n|)` is rounded up.
  *
- * @param weight - The symmetric weight of the edge between two different nodes, or 0 if there is none.
+ * @param nodes - The number of nodes, at least 2.
+ * @param weight - The weight of the edge between the nodes i < j, counted from 0, or 0 if there is none. The weights at a node
+ *   should sum to at most 1.
+ * @example
+ * mixingMatrix(2, () => 0.25).weights; // [[0.75, 0.25], [0.25, 0.75]]
  */
 export function mixingMatrix(nodes: number, weight: (i: number, j: number) => number): Network {
   // Compute lazily: most generated networks are discarded because their size does not match the problem.

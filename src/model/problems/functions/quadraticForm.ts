@@ -1,16 +1,29 @@
 /** Quadratic objectives with a dense Hessian. */
 
 import type { Scalar } from '../../../numerics/spaces/space.js';
+import { countColumns, expectLength } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';
 
-/** Builds `f(x) = <x - center, matrix*(x - center)>/2 + <force, x>` for a symmetric matrix. */
+/**
+ * Builds `f(x) = <x - center, matrix*(x - center)>/2 + <force, x>`.
+ *
+ * @param matrix - The Hessian, d by d, in F/X^2. It must be symmetric, which is not checked.
+ * @param center - A point, of length d.
+ * @param force - The gradient at `center`, of length d, in F/X. Default: 0.
+ * @throws {@link DefinitionError} if a length is not d.
+ * @example
+ * quadraticForm([[2, 1], [1, 2]], [0, 0]).dim; // 2
+ */
 export function quadraticForm(
   matrix: readonly (readonly number[])[],
   center: readonly number[],
   force?: readonly number[],
 ): Objective {
-  const dim = center.length;
+  const dim = countColumns('quadraticForm, matrix', matrix);
+  expectLength('quadraticForm, matrix', matrix, dim);
+  expectLength('quadraticForm, center', center, dim);
+  if (force) expectLength('quadraticForm, force', force, dim);
   const objective = generic(dim, (A) => {
     const rows = matrix.map((row) => row.map(A.of));
     const c = center.map(A.of);

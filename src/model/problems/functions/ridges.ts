@@ -2,15 +2,18 @@
 
 import { clear } from '../../../numerics/kernels.js';
 import type { Scalar } from '../../../numerics/spaces/space.js';
+import { countColumns, expectLength } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 import { type Link, square } from './links.js';
 
 /**
  * Builds the sum of ridge functions `f(x) = sum_i weight_i*link(<a_i, x> - b_i)`, such as least squares or logistic regression.
+ * If the link is c-smooth and no weight is negative, f has the smoothness constant `c*largestCurvature(rows, weights)`.
  *
- * @param rows - The n vectors `a_i`.
+ * @param rows - The n vectors `a_i`, each of length d, in 1/X.
  * @param offsets - The n numbers `b_i`. Default: zeros.
- * @param weights - The n weights. Default: ones.
+ * @param weights - The n weights, in F. Default: ones.
+ * @throws {@link DefinitionError} if there is no row, or the lengths do not agree.
  * @example
  * ridges(logistic, [[1, 2], [-1, 0]]).dim; // 2
  */
@@ -20,7 +23,9 @@ export function ridges(
   offsets: readonly number[] = rows.map(() => 0),
   weights: readonly number[] = rows.map(() => 1),
 ): Objective {
-  const dim = rows[0].length;
+  const dim = countColumns('ridges, rows', rows);
+  expectLength('ridges, offsets', offsets, rows.length);
+  expectLength('ridges, weights', weights, rows.length);
   return {
     dim,
     isQuadratic: link === square,
@@ -66,7 +71,13 @@ export function ridges(
   };
 }
 
-/** Builds `f(x) = sum_i weights_i*link(x_i)`. */
+/**
+ * Builds `f(x) = sum_i weights_i*link(x_i)`. If the link is c-smooth, f has the smoothness constant `c*max_i |weights_i|`.
+ *
+ * @param weights - One weight for each of the d coordinates.
+ * @example
+ * separable(huberLink(0.5), [1, 10]).dim; // 2
+ */
 export function separable(link: Link, weights: readonly number[]): Objective {
   const gradient = (x: Float64Array, out: Float64Array): void => {
     for (let i = 0; i < weights.length; i++) out[i] = weights[i] * link.slope(x[i]);

@@ -1,7 +1,9 @@
 /** Composes a function with a Householder reflection, which makes a separable function non-separable. */
 
+import { DefinitionError } from '../../../common/errors.js';
 import { floatField } from '../../../numerics/spaces/float64.js';
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+import { expectLength } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 import { dot } from './fieldVectors.js';
 
@@ -15,11 +17,19 @@ export function reflect(A: Field, v: readonly Scalar[], x: Scalar[]): void {
 }
 
 /**
- * Builds `f(x) = piece(Q*x)`, where Q is the reflection along the nonzero vector `normal`. It has exactly the spectrum and the
- * Lipschitz and PL constants of `piece`.
+ * Builds `f(x) = piece(Q*x)`, where Q is the Householder reflection along `normal`. This makes a separable function
+ * non-separable, and keeps its spectrum and its Lipschitz and PL constants exactly.
+ *
+ * @param normal - A nonzero vector of length `piece.dim`. Its norm does not matter.
+ * @throws {@link DefinitionError} if it is 0, or has another length.
+ * @example
+ * rotated(diagonalQuadratic([1, 10]), [1, 2]).dim; // 2
  */
 export function rotated(piece: Objective, normal: readonly number[]): Objective {
   const { dim, inArithmetic } = piece;
+  expectLength('rotated, normal', normal, dim);
+  if (normal.every((entry) => entry === 0))
+    throw new DefinitionError({ where: 'rotated, normal', expected: 'a nonzero vector', received: '0' });
   return {
     dim,
     isQuadratic: piece.isQuadratic,

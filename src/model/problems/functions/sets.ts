@@ -1,6 +1,7 @@
 /** Projections onto boxes and the simplex, and linear minimization over them. */
 
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+import { expectLength } from '../expectLength.js';
 import type { Problem, Proximal } from '../problem.js';
 
 /** The feasibility tolerance in ulps. An average of feasible points can be infeasible by rounding. */
@@ -14,8 +15,17 @@ export const WHOLE_SPACE: Proximal = {
   },
 };
 
-/** Builds the indicator of the box `low_i <= x_i <= high_i`, with its projection. */
+/**
+ * Builds the indicator of the box `low_i <= x_i <= high_i` with its projection, for the field `proximal` of a problem.
+ *
+ * @param low - The d lower ends, in X. An end may be infinite.
+ * @param high - The d upper ends.
+ * @throws {@link DefinitionError} if the lengths differ.
+ * @example
+ * boxSet([0, 0], [1, Infinity]);
+ */
 export function boxSet(low: readonly number[], high: readonly number[]): Proximal {
+  expectLength('boxSet, high', high, low.length);
   return {
     value: (A, x) => {
       const inside = low.every((l, i) => {
@@ -35,7 +45,12 @@ export function boxSet(low: readonly number[], high: readonly number[]): Proxima
   };
 }
 
-/** The indicator of the probability simplex. Its Euclidean projection is `max(x - theta, 0)`, where theta is found by sorting. */
+/**
+ * The indicator of the probability simplex in any dimension, for the field `proximal` of a problem. Its Euclidean projection is
+ * `max(x - theta, 0)`, where theta is found by sorting.
+ *
+ * @see Held, Wolfe and Crowder (1974), "Validation of subgradient optimization".
+ */
 export const simplexSet: Proximal = {
   value(A, x) {
     const off = A.toNumber(x.reduce((sum, xi) => A.add(sum, xi), A.of(-1)));

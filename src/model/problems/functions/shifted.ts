@@ -1,9 +1,18 @@
 /** Translates an objective. */
 
+import { expectLength } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 
-/** Builds `f(x) = piece(x - center)`, which moves the minimizer exactly in every arithmetic. */
+/**
+ * Builds `f(x) = piece(x - center)`, which moves the minimizer exactly in every arithmetic.
+ *
+ * @param center - The shift, of length `piece.dim`, in X.
+ * @throws {@link DefinitionError} if it has another length.
+ * @example
+ * shifted(separable(cosine, [1, 1]), [3, -1]).dim; // 2
+ */
 export function shifted(piece: Objective, center: readonly number[]): Objective {
+  expectLength('shifted, center', center, piece.dim);
   if (center.every((c) => c === 0)) return piece;
   const { dim, inArithmetic } = piece;
   return {

@@ -1,18 +1,35 @@
 /** Weighted sums and means of objectives. */
 
+import { DefinitionError } from '../../../common/errors.js';
 import { clear } from '../../../numerics/kernels.js';
+import { expectLength } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 
 /**
  * Builds `f = sum_i weights_i*pieces_i/divisor`. The division is done in the arithmetic of the run, since float64 cannot
  * represent 1/n.
+ *
+ * @param pieces - The n objectives, all of the same dimension.
+ * @param weights - The n weights. Default: ones.
+ * @throws {@link DefinitionError} if there is no piece, the dimensions differ, or the number of weights is not n.
+ * @example
+ * // Logistic regression with the ridge term 0.1*|x|^2/2.
+ * sum([ridges(logistic, [[1, 2]]), diagonalQuadratic([1, 1])], [1, 0.1]).dim; // 2
  */
 export function sum(
   pieces: readonly Objective[],
   weights: readonly number[] = pieces.map(() => 1),
   divisor = 1,
 ): Objective {
-  const { dim } = pieces[0];
+  const dimensions = [...new Set(pieces.map((piece) => piece.dim))];
+  if (dimensions.length !== 1)
+    throw new DefinitionError({
+      where: 'sum, pieces',
+      expected: 'objectives of one dimension',
+      received: dimensions.join(' and ') || 'none',
+    });
+  expectLength('sum, weights', weights, pieces.length);
+  const [dim] = dimensions;
   const precise = pieces.every((piece) => piece.inArithmetic);
   return {
     dim,
@@ -55,7 +72,14 @@ export function sum(
   };
 }
 
-/** Builds the mean of functions. The division is done in the arithmetic of the run. */
+/**
+ * Builds the mean of objectives, such as the `objective` of a problem from its `components`. The division is done in the
+ * arithmetic of the run.
+ *
+ * @throws {@link DefinitionError} if there is no piece, or the dimensions differ.
+ * @example
+ * mean([diagonalQuadratic([1], [-1]), diagonalQuadratic([1], [1])]).dim; // 1
+ */
 export function mean(pieces: readonly Objective[]): Objective {
   const total = sum(pieces);
   return {
