@@ -4,9 +4,16 @@ import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
 import { type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.js';
 import { polarFactor } from '../../../numerics/spaces/singularValues.js';
 import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { MethodContext } from '../../definitions/methodContext.js';
+import type { MethodContext, Schedule, Step } from '../../definitions/methodContext.js';
 import { method } from '../../simulation/defineMethod.js';
-import { directedParameters, directionalMethod } from './directed.js';
+
+const muonParameters = {
+  eta: ['schedule', 'eta'],
+  /** The weight of the old momentum in the moving average. */
+  beta: ['scalar', '0'],
+  /** Decoupled weight decay. Its unit is an inverse distance, since eta is a length. */
+  lambda: ['scalar', '0'],
+} as const;
 
 /** Returns a function that overwrites each weight matrix M in a vector with -orthogonal(M), the descent direction. */
 function orthogonalized({ space, oracle }: MethodContext, orthogonal: (m: Matrix) => Matrix): (m: Vector) => void {
@@ -15,6 +22,31 @@ function orthogonalized({ space, oracle }: MethodContext, orthogonal: (m: Matrix
   return (m) => {
     putMatrices(space, m, matricesIn(space, shapes, m).map(orthogonal));
     space.scale(m, minus);
+  };
+}
+
+/** Builds the step `M+ = beta*M + (1 - beta)*G` and `X+ = (1 - eta*lambda)*X - eta*orthogonal(M+)`, from M = 0. */
+function muonStep(
+  context: MethodContext,
+  { eta: stepSize, beta, lambda }: { eta: Schedule; beta: Scalar; lambda: Scalar },
+  orthogonal: (m: Matrix) => Matrix,
+): Step {
+  const { space, oracle, streams } = context;
+  const { scalar } = space;
+  const direct = orthogonalized(context, orthogonal);
+  const stream = streams.of('sample');
+  const gradient = space.zeros();
+  const momentum = space.zeros();
+  const direction = space.zeros();
+  const one = scalar.of(1);
+  const gradientWeight = scalar.sub(one, beta);
+  return (x, k) => {
+    oracle.sample(x, gradient, stream);
+    space.mix(momentum, beta, gradient, gradientWeight);
+    space.copy(direction, momentum);
+    direct(direction);
+    const eta = stepSize(k);
+    space.mix(x, scalar.sub(one, scalar.mul(eta, lambda)), direction, eta);
   };
 }
 
@@ -30,12 +62,11 @@ export const muon = method({
   title: 'Muon, exact',
   latex:
     'X_{k+1} = (1 - \\eta_k\\lambda) X_k - \\eta_k U V^\\top,\\; U S V^\\top = M_k = \\beta M_{k-1} + (1 - \\beta) G_k',
-  parameters: directedParameters,
+  parameters: muonParameters,
 
   init(context, parameters) {
     const { field } = context.space.coordinates;
-    const direct = orthogonalized(context, (m) => polarFactor(field, m));
-    return directionalMethod(context, parameters, 'zero', direct);
+    return muonStep(context, parameters, (m) => polarFactor(field, m));
   },
 });
 
@@ -78,12 +109,11 @@ export const newtonSchulzMuon = method({
   title: 'Muon, Newton-Schulz steps',
   latex:
     'X_{k+1} = (1 - \\eta_k\\lambda) X_k - \\eta_k Y_k,\\; Y \\leftarrow a Y + b Y Y^\\top Y + c Y (Y^\\top Y)^2\\;\\text{from}\\; M_k / \\|M_k\\|_F',
-  parameters: { ...directedParameters, ...newtonSchulzParameters },
+  parameters: { ...muonParameters, ...newtonSchulzParameters },
 
   init(context, parameters) {
     const { field } = context.space.coordinates;
-    const direct = orthogonalized(context, (m) => newtonSchulz(field, m, parameters));
-    return directionalMethod(context, parameters, 'zero', direct);
+    return muonStep(context, parameters, (m) => newtonSchulz(field, m, parameters));
   },
 });
 
@@ -103,7 +133,7 @@ export const nesterovMuon = method({
   latex:
     'X_{k+1} = (1 - \\eta_k\\lambda) X_k - \\eta_k \\sqrt{\\max(1, m/n)}\\, \\mathrm{NS}(\\beta M_k + (1 - \\beta) G_k),\\; M_k = \\beta M_{k-1} + (1 - \\beta) G_k',
   parameters: {
-    ...directedParameters,
+    ...muonParameters,
     ...newtonSchulzParameters,
     beta: ['scalar', 'beta'],
     past: ['schedule', 'beta'],
