@@ -22,7 +22,11 @@ function selection(k: number, dim: number): (out: Scalar[], zero: Scalar, stream
 
 const instance = record({ entries: entriesKept });
 
-/** Keeps k = `entries` random entries. It is a contraction with exactly delta = k/d for every vector. */
+/**
+ * Keeps k = `entries` random entries. It is a contraction with exactly delta = k/d for every vector.
+ *
+ * @see Stich, Cordonnier and Jaggi (2018), arXiv:1809.07599.
+ */
 export const randomK = compressor({
   title: 'Random-k, unscaled',
   satisfies: 'contraction',

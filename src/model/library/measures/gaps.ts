@@ -45,6 +45,8 @@ export const bestGap = measure({
 /**
  * The Frank-Wolfe gap, an upper bound on the optimality gap of a convex function.
  * In a claim: `fwGap` = `<∇f(x), x - lmo(∇f(x))>`, in units of `F`.
+ *
+ * @see Jaggi (2013), "Revisiting Frank-Wolfe: projection-free sparse convex optimization".
  */
 export const frankWolfeGap = measure({
   title: 'Frank-Wolfe gap',

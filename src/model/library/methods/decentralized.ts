@@ -137,7 +137,8 @@ export const chocoGossip = method({
 });
 
 /**
- * CHOCO-SGD: a local stochastic gradient step, followed by one round of gossip with compressed messages.
+ * CHOCO-SGD: a local stochastic gradient step, followed by one round of gossip with compressed messages. The public copies
+ * `z_i` start at the initial point, whereas in the source they start at 0.
  * Update: `y_i = x_i - eta*∇f_i(x_i; ξ_i)`; `z_i+ = z_i + C_i(y_i - z_i)`;
  * `x_i+ = y_i + gamma*sum_j W_ij*(z_j+ - z_i+)`; `x+ = mean_i x_i+`.
  * Parameters: `eta` (step size), `gamma` (consensus step size).

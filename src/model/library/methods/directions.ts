@@ -72,7 +72,8 @@ export const steepestDirection = method({
 });
 
 /**
- * Lion in the problem's norm. The maximum norm gives the published sign update.
+ * Lion in the problem's norm. The maximum norm gives the published sign update. The momentum starts at the first gradient,
+ * whereas in the source it starts at 0.
  * Update: `d = g(x)`; `q = d if k = 0 else m`; `x+ = (1 - eta*lambda)*x + eta*steepest(beta1*q + (1 - beta1)*d)`;
  * `m+ = beta2*q + (1 - beta2)*d`.
  * Parameters: `eta` (step length), `lambda` (weight decay; default `0`), `beta1` (momentum of the update), `beta2` (momentum of

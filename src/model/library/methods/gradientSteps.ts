@@ -115,6 +115,7 @@ export const frankWolfe = method({ title: 'Frank-Wolfe', steps: 'x+ = (1 - w)*x 
 
 /**
  * Epoch SGD. One iteration is an epoch of projected SGD, and returns the mean of its query points.
+ * All epochs have the same length, whereas the source doubles the length whenever it halves the step size.
  * Update: `y = x`; `s = 0*x`; `m times: s = s + y/m, y = proj(y - eta*g(y))`; `x+ = s`.
  * Parameters: `m` (epoch length), `eta` (step size).
  *
@@ -205,6 +206,7 @@ export const stochasticLineSearch = method({
 
 /**
  * Gradient descent with the Barzilai-Borwein step size, the inverse of the curvature along the last step.
+ * If that curvature is not positive, it keeps the previous step size.
  * Update: `s0 = eta`; `d = ∇f(x)`; `q+ = d`; `s+ = |x - x-|^2/<x - x-, d - q> if k > 0 and <x - x-, d - q> > 0 else s`;
  * `x+ = x - s+*d`.
  * Parameter: `eta` (first step size).
@@ -224,11 +226,12 @@ export const barzilaiBorwein = method({
 
 /**
  * Adaptive gradient descent. The step size is half the inverse of the local smoothness, and its growth is limited.
+ * The ratio r of consecutive step sizes starts at 0, as in the second source. In the first source it starts at infinity.
  * Update: `s0 = eta`; `s+ = min(sqrt(1 + r)*s, |x - x-|/(2*|∇f(x) - ∇f(x-)|)) if |x - x-| > 0 else s`;
  * `r+ = s+/s if |x - x-| > 0 else r`; `x+ = x - s+*∇f(x)`.
  * Parameter: `eta` (first step size).
  *
- * @see Malitsky and Mishchenko (2020), arXiv:1910.09529.
+ * @see Malitsky and Mishchenko (2020), arXiv:1910.09529; Malitsky and Mishchenko (2023), arXiv:2308.02261.
  */
 export const adaptiveGradientDescent = method({
   title: 'Gradient descent with measured steps',
@@ -301,7 +304,8 @@ export const stochasticSam = method({
 });
 
 /**
- * Gradient descent with weight decay.
+ * Gradient descent with weight decay. Here lambda is multiplied by the step size. The source multiplies it only by the factor
+ * of the schedule.
  * Update: `x+ = x - eta*∇f(x) - eta*lambda*x`.
  * Parameters: `eta` (step size), `lambda` (weight decay).
  *

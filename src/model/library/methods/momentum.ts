@@ -142,6 +142,7 @@ export const tripleMomentum = method({
 
 /**
  * The information-theoretic exact method (ITEM), which has the smallest worst-case distance on smooth strongly convex functions.
+ * The iterate x is the sequence z of the source, and z is its sequence x.
  * Update: `q = mu/L`; `a+ = ((1 + q)*a + 2*(1 + sqrt((1 + a)*(1 + q*a))))/(1 - q)^2`; `b = a/((1 - q)*a+)`;
  * `d = ((1 - q)^2*a+ - (1 + q)*a)/(2*(1 + q + q*a))`; `y = (1 - b)*x + b*z`; `x+ = (1 - q*d)*x + q*d*y - d/L*∇f(y)`;
  * `z+ = y - ∇f(y)/L`.
