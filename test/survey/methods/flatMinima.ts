@@ -25,6 +25,11 @@ export const FLAT_MINIMA = [
         addScaled(x, -eta, gradient(ascend(x, rho, gradient(x)))),
   ),
 
+  pseudocode(methods.unnormalizedSam, { eta: 0.1, rho: 0.3 }, ({ eta, rho }) => (x) => {
+    const perturbed = addScaled(x, rho, gradient(x));
+    return addScaled(x, -eta, gradient(perturbed));
+  }),
+
   pseudocode(methods.stochasticSam, { eta: 0.1, rho: 0.3 }, ({ eta, rho }) => (x, _k, random) => {
     const i = random.index(EXAMPLES);
     return addScaled(x, -eta, lossGradient(i, ascend(x, rho, lossGradient(i, x))));

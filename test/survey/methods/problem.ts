@@ -76,3 +76,47 @@ export function randomOf(worker = 0): Stream {
 /** Draws an example of a node, and returns its gradient. Node 0 has the examples of the objective. */
 export const sample = (x: Point, random: Stream, node = 0): Point =>
   lossGradient(node * EXAMPLES + random.index(EXAMPLES), x);
+
+/** Minimizes a function whose curvature is in [low, high], by gradient descent. */
+function minimize(slope: (x: Point) => Point, from: Point, low: number, high: number): Point {
+  let x = from;
+  for (let error = 1; error > 1e-16; error *= (high - low) / (high + low))
+    x = addScaled(x, -2 / (low + high), slope(x));
+  return x;
+}
+
+/** The bounds on the curvature of every loss. */
+export const MU = 0.5;
+export const L = 5.3;
+
+export const MINIMUM = value(minimize(gradient, START, MU, L));
+export const lossMinimum = (example: number): number =>
+  loss(
+    example,
+    minimize((x) => lossGradient(example, x), START, MU, L),
+  );
+
+/** Solves `y + t*slope(y) = x`. For a gradient, this is the proximal step. */
+export const resolvent = (slope: (y: Point) => Point, t: number, x: Point): Point =>
+  minimize((y) => addScaled(minus(y, x), t, slope(y)), x, 1, 1 + t * L);
+
+export const lossProx = (example: number, t: number, x: Point): Point =>
+  resolvent((y) => lossGradient(example, y), t, x);
+
+/** The proximal step of the regularizer h(x) = |x|_1. */
+export const softThreshold = (t: number, x: Point): Point =>
+  x.map((xj) => Math.sign(xj) * Math.max(0, Math.abs(xj) - t));
+
+/** Minimizes <g, s> over the box of `project`. */
+export const bestCorner = (g: Point): Point => g.map((gj) => (gj > 0 ? -1 : 2));
+
+/** Keeps the largest entry and a random one, so it is neither linear nor deterministic. */
+export function compress(x: Point, random: Stream): Point {
+  const largest = Math.max(...x.map(Math.abs));
+  const drawn = random.index(x.length);
+  return x.map((xj, j) => (j === drawn || Math.abs(xj) === largest ? xj : 0));
+}
+
+/** The gradient with a relative error of at most 0.3. */
+export const inexactGradient = (x: Point, random: Stream): Point =>
+  gradient(x).map((gj) => gj * (0.7 + 0.6 * random.uniform()));
