@@ -11,6 +11,8 @@ import { runLogged, withoutStoredMark } from './messages.js';
 
 /** The theorems of the test with killed shards. `SLURM_CHECKS='*'` selects the entire handbook. */
 const CHECKED = (process.env.SLURM_CHECKS ?? 'gd/* momentum/*').split(' ');
+/** `SLURM_ROWS=` selects the entire survey. */
+const SURVEY = `survey ${process.env.SLURM_ROWS ?? 'newton bfgs'}`.trim();
 const CHEAP = 'model-compression/stochastic-rounding';
 const EXPERIMENTS = 'momentum/nesterov-convex gd/convex-last-iterate-exact gd/pl-linear';
 
@@ -87,8 +89,9 @@ describe('boundlab cluster submit, on a real Slurm', () => {
   });
 
   it('runs rows of the survey in shards, with the same results as a local run', async () => {
-    const ended = await boundlab('cluster submit survey newton bfgs --shards 3 --out survey --wait');
-    const local = await boundlab('survey newton bfgs --json --quiet');
+    const ended = await boundlab(`cluster submit ${SURVEY} --shards 3 --out survey --wait`);
+    const local = await boundlab(`${SURVEY} --json --quiet`);
+    console.log(lastLines(ended.stdout));
     expect(ended).toMatchObject({ status: 0, stdout: expect.stringMatching(/Newton.*BFGS/s) });
     expect(withoutStoredMark(mergedResults('survey'))).toBe(local.stdout);
   });
