@@ -1,4 +1,4 @@
-/** Executes the example in the header of confirm.ts. */
+/** Tests which excesses are confirmed as counterexamples, with the example in the header of confirm.ts. */
 import { expect, it } from 'vitest';
 import { decide } from '../../../src/engines/testing/confirm.js';
 import { on } from '../../../src/model/definitions/caseSpec.js';
@@ -34,4 +34,24 @@ it.each([
   for (const precision of ['60 digits, snapped', '90 digits, rounded up', '120 digits, rounded down'] as const)
     expect(Number(String(recordsIn(precision)[0].comparison.excess))).toBe(excess);
   expect(decide(runner, claim, recordsIn('float64'), 'every-run')).toMatchObject(decision);
+});
+
+// A constant that is not an integer may have been rounded. An integer is exact.
+it.each([
+  [0.3, '1e-15', 'holds'],
+  [0.3, '1e-12', 'violated'],
+  [3, '1e-15', 'violated'],
+])('decides whether the rounding of L = %d explains a relative excess of %s', (L, excess, outcome) => {
+  const underTest = stated({
+    assumes: ['smooth(L)', 'minimizer'],
+    method: 'x+ = x - ∇f(x)/10',
+    claim: `|∇f(x)| <= (1 - ${excess})*L*dist`,
+  });
+  const { theorem } = underTest;
+  const [claim] = theorem.claims;
+  const input = on(quadratic({ spectrum: [L], start: [3] }), { T: 1 });
+  const [entry] = caseEntries(underTest, [theorem.readCase(input, 'test')]);
+  const runner = new TestRunner(underTest, 1, effortOf({}));
+  const records = comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run', step: 1 });
+  expect(decide(runner, claim, records, 'every-run').outcome).toBe(outcome);
 });
