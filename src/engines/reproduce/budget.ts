@@ -5,6 +5,7 @@ import { formatNumber } from '../../common/layout.js';
 import { prepare } from '../../model/simulation/prepareRuns.js';
 import { seededStreams } from '../../numerics/random.js';
 import { CostMeter, type CostUnit, type Prices } from './cost.js';
+import { expectFeasibleLoops, findInnerLoops, type InnerLoops } from './innerLoops.js';
 import type { RunPlan } from './planRun.js';
 
 /** The length of a run. */
@@ -19,6 +20,8 @@ export interface Pace {
   readonly cost: number;
   readonly increment: number;
   readonly period: number;
+  /** The last increment, which differs from their mean if an inner loop changes its length. */
+  readonly lastIncrement?: number;
 }
 
 /** The horizon with which a pace is first measured. */
@@ -27,13 +30,17 @@ const PILOT_STEPS = 1000;
 const INCREMENTS = 3;
 /** The parameters of a theorem depend on the horizon, and its pace on them, so the horizon is found by iteration. */
 const ROUNDS_OF_PLANNING = 4;
+/** The search for a horizon ends here. A run of this length is rejected for its memory. */
+const MAX_HORIZON = 5e6;
 
 /**
  * Runs a few iterations without measures.
  *
  * @throws {@link InstanceError} if the cost does not grow in this unit.
  */
-export function measurePace({ underTest, testCase, isGossip }: RunPlan, prices: Prices, unit: CostUnit): Pace {
+export function measurePace(plan: RunPlan, prices: Prices, unit: CostUnit): Pace {
+  const { underTest, testCase, isGossip } = plan;
+  expectFeasibleLoops(plan, INCREMENTS);
   const meter = new CostMeter(prices, isGossip);
   const theorem = { ...underTest.theorem, method: meter.watch(underTest.theorem.method!), measures: [meter.clock] };
   const T = underTest.mentioned.has('T') ? testCase.parameters.T : Math.max(PILOT_STEPS, testCase.parameters.T);
@@ -53,7 +60,9 @@ export function measurePace({ underTest, testCase, isGossip }: RunPlan, prices: 
   const last = increases.at(-1);
   if (last && last !== first) {
     const count = increases.length - 1;
-    return { ...last, increment: (last.cost - first.cost) / count, period: (last.iteration - first.iteration) / count };
+    const period = (last.iteration - first.iteration) / count;
+    const lastIncrement = last.cost - increases.at(-2)!.cost;
+    return { ...last, increment: (last.cost - first.cost) / count, period, lastIncrement };
   }
   if (last && T < PILOT_STEPS) return { ...last, increment: last.cost, period: T };
   throw new InstanceError({
@@ -70,6 +79,23 @@ function horizonFor({ iteration, cost, increment, period }: Pace, amount: number
   return Math.round(iteration + (periods + 1) * period) - 1;
 }
 
+/** Returns the same if the length of the inner loops varies. The cost of an iteration is affine in that length. */
+function horizonWithLoops(pace: Pace, { lengthAt }: InnerLoops, amount: number): number {
+  const { iteration, increment, lastIncrement = increment } = pace;
+  const length = lengthAt(iteration - 1);
+  const slope = (2 * (lastIncrement - increment)) / (length - lengthAt(iteration - 2));
+  // If the pilot does not show the slope, all cost is attributed to the loops.
+  const price = slope >= 0 && slope * length <= lastIncrement ? slope : lastIncrement / Math.max(1, length);
+  const costAt = (k: number): number => lastIncrement + price * (lengthAt(k) - length);
+  // A fraction of a pass has rounding errors.
+  const limit = amount * (1 + 1e-9);
+  let T = iteration;
+  let { cost } = pace;
+  while (cost > limit && T > 0) cost -= costAt(--T);
+  while (cost + costAt(T) <= limit && T < MAX_HORIZON) cost += costAt(T++);
+  return T;
+}
+
 /**
  * Plans the longest run that a budget pays for.
  *
@@ -80,7 +106,8 @@ export function planWithin(planFor: (T: number) => RunPlan, prices: Prices, { un
   let plan = planFor(PILOT_STEPS);
   for (let round = 0; round < ROUNDS_OF_PLANNING; round++) {
     const pace = measurePace(plan, prices, unit);
-    const T = horizonFor(pace, amount);
+    const loops = findInnerLoops(plan);
+    const T = loops?.isVarying && pace.period === 1 ? horizonWithLoops(pace, loops, amount) : horizonFor(pace, amount);
     if (T < 1 && (round > 0 || !plan.isTuned))
       throw new InstanceError({
         where: unit,

@@ -109,7 +109,7 @@ function neededMeasures({ underTest, claim, toGap }: RunPlan, shared: SharedMeas
 /** The symbol of the gap next to a claim about the distance. */
 const CONVERTED = '@gap';
 
-/** Progress is also reported after this many iterations, so that a long run can be interrupted between its points. */
+/** Progress is also reported after this many iterations, or gradients within one, so that any run can be interrupted. */
 const REPORT_EVERY = 4096;
 
 /** Follows the runs of one plan on a given problem: their cost, and some of their iterates. */
@@ -121,9 +121,15 @@ export class RunMonitor {
   iterate?: Float64Array;
   progress?: (k: number) => void;
   private readonly pending: Set<number>;
+  /** The current iteration, and the number of its gradients so far. */
+  private k = 0;
+  private gradients = 0;
 
   constructor(private readonly planned: PlannedRun) {
     this.meter = new CostMeter(planned.prices, planned.plan.isGossip);
+    this.meter.onGradient = () => {
+      if (++this.gradients % REPORT_EVERY === 0) this.progress?.(this.k);
+    };
     this.pending = new Set(logSpaced(1, planned.plan.testCase.parameters.T, 6).flatMap((k) => [k - 1, k]));
   }
 
@@ -131,6 +137,8 @@ export class RunMonitor {
   watch(theorem: Theorem): Theorem {
     const start: Measure['start'] = () => ({
       each: (x, k) => {
+        this.k = k;
+        this.gradients = 0;
         if (this.pending.delete(k)) this.visited.push(floatsOf(x).slice());
         if (k % REPORT_EVERY === REPORT_EVERY - 1) this.progress?.(k);
       },
