@@ -42,20 +42,26 @@ const surveyIds = [...new Set(listPositions().map(({ id }) => id))];
 const withRule = surveyIds.filter((id) => library.theorems[id].method?.checked);
 const sample = oneIn(8, withRule);
 
+const listDrops = (id: string): Drop[] =>
+  allStatements(library.theorems[id].method!.checked!.statements).flatMap(expressionsOf).flatMap(dropsIn);
+
+function survives(id: string, drop: Drop, seed: number): boolean {
+  const theorem = library.theorems[id];
+  const claims = theorem.claims.filter(({ expected }) => expected === 'holds');
+  const underTest = theoremUnderTest(id, { ...theorem, method: withoutTerm(theorem.method!, drop) }, library);
+  return findSuspect(underTest, claims, { seed, work: effortOf({}).longRuns, pool: [] }) === undefined;
+}
+
 // Vitest keeps the snapshot of a skipped test, and would report that of a missing one as obsolete.
 for (const id of withRule)
   it.runIf(sample.includes(id))(`has no new survivor in ${id}`, () => {
-    const theorem = library.theorems[id];
-    const method = theorem.method!;
-    const claims = theorem.claims.filter(({ expected }) => expected === 'holds');
-    const options = { seed: 1, work: effortOf({}).longRuns, pool: [] };
-    const survives = (drop: Drop): boolean => {
-      const underTest = theoremUnderTest(id, { ...theorem, method: withoutTerm(method, drop) }, library);
-      return findSuspect(underTest, claims, options) === undefined;
-    };
-    const survivors = allStatements(method.checked!.statements)
-      .flatMap(expressionsOf)
-      .flatMap(dropsIn)
-      .filter(survives);
+    const survivors = listDrops(id).filter((drop) => survives(id, drop, 1));
     expect(survivors.map(({ sum, dropped }) => `${formulaText(dropped)} in ${formulaText(sum)}`)).toMatchSnapshot();
   });
+
+// At these seeds, the problems with the minimizer 0 do not refute it.
+it.each([1, 5, 6, 7])('refutes a method that shrinks its iterates toward 0, at seed %d', (seed) => {
+  const id = 'sharpness/entropy-sgd';
+  const drop = listDrops(id).find(({ dropped }) => formulaText(dropped) === 'alpha*y_k')!;
+  expect(survives(id, drop, seed)).toBe(false);
+});

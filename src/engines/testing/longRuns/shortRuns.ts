@@ -41,7 +41,7 @@ export function findShortSuspect(
   const { method, training, horizon } = underTest.theorem;
   const mode = MODES[claim.quantifier.kind];
   if (!method || training || !mode || horizon[0] > STEPS.ordinary) return undefined;
-  const corners = new Corners(underTest, [claim], true);
+  const corners = new Corners(underTest, [claim], 'limits');
   const draws = fc.sample(positionsArbitrary(corners), { seed, numRuns: DRAWS + NEIGHBORS, examples: [] });
   const random = stream(seed, 'short runs');
 
