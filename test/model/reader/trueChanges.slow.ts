@@ -164,6 +164,15 @@ describe('a hypothesis on a symbol of the problem', () => {
     expect(verdict.stageReasons.units).toContain('fixes the units');
   });
 
+  it.each([
+    ['3', 'holds'],
+    ['3*d', 'inconclusive'],
+  ])('gives L = %s the same verdict in a record as in a list', (value, verdict) => {
+    const [, text] = THEOREMS['default assumptions'];
+    expect(verdictWith(text, `L = ${value}`)).toBe(verdict);
+    expect(check(theoremFromJson({ ...text, where: { L: value } }), { quick: true }).verdict).toBe(verdict);
+  });
+
   it('leaves the verdict open if mu may be a parameter or the constant of strong convexity', () => {
     const text = { method: 'x+ = x - 2/(L + mu)*∇f(x)', claim: 'dist <= ((L - mu)/(L + mu))^k*D' };
     expect(verdictWith(text, 'mu <= L')).toBe('inconclusive');

@@ -7,7 +7,7 @@ import { systemFeatureOf } from '../system/text.js';
 import type { AssumptionText, Rules, TheoremSpec } from '../theoremSpec.js';
 import { isDefined, undefinedSymbols } from './openSymbols.js';
 import { type SortedTheorem, sortHypotheses } from './sort.js';
-import { abbreviates, limitedSymbols, relationsOf } from './suppliedSymbols.js';
+import { abbreviates, limitedSymbols, relationsOf, withListedRelations } from './suppliedSymbols.js';
 
 /** The assumptions that the standard constants belong to. */
 const CONSTANTS: Readonly<Record<string, string>> = { L: 'smooth(L)', mu: 'strongly-convex(mu)', G: 'lipschitz(G)' };
@@ -52,7 +52,8 @@ export function withStandardSymbols({ standardSymbols, ...given }: TheoremSpec<R
   const texts = [...assumptions, ...momenta.map((name) => `${name} in [0, 1)`)];
   return {
     declared: {
-      ...spec,
+      // Only a list can restrict the constant of an assumption.
+      ...(limited.length > 0 ? withListedRelations(spec, sorted.parsed) : spec),
       ...(assumptions.length > 0 && { assumes: [...(spec.assumes ?? []), ...assumptions] as AssumptionText[] }),
       ...(momenta.length > 0 && {
         parameters: { ...Object.fromEntries(momenta.map((name) => [name, '[0, 1)'])), ...spec.parameters },
