@@ -40,6 +40,12 @@ it('names the results that are missing after a merge', () => {
   expect(() => expectComplete(plan, merged)).toThrow(/a\/x seed 1, a\/y seed 1, a\/x seed 2/);
 });
 
+it('shortens the name of a missing result that comes from a damaged file', () => {
+  const damaged = { ...plan, theorems: ['('.repeat(10_000)] };
+  const merged = mergeResults(damaged, [[listTasks(damaged)[0], undefined]]);
+  expect(() => expectComplete(damaged, merged)).toThrow(/Missing: \({500}\.{3}/);
+});
+
 it.each<[SeedProblem['kind'][], string]>([
   [[], 'as expected'],
   [['inconclusive'], 'inconclusive'],
