@@ -55,3 +55,25 @@ it.each([
   const records = comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run', step: 1 });
   expect(decide(runner, claim, records, 'every-run').outcome).toBe(outcome);
 });
+
+it('never passes an excess that high precision has repeated, wherever the budget ends', () => {
+  const underTest = stated({
+    assumes: ['smooth(L)', 'minimizer'],
+    method: 'x+ = x - ∇f(x)/L',
+    claim: 'gap <= 0.9*Delta',
+  });
+  const [claim] = underTest.theorem.claims;
+  // The excess is 10%, but next to L*D^2 it looks like a rounding error.
+  const instance = { spectrum: [1, 1e-9], start: [0, 1] };
+  const objective = { scenario: 'strongly-convex/quadratic', instance, beyond: true };
+  const testCase = { instance: { objective }, parameters: { T: 20 } };
+  const entry = { testCase, scenario: objective.scenario, origin: 'drawn' } as const;
+  const outcomes = Array.from({ length: 60 }, (_, i) => {
+    const runner = new TestRunner(underTest, 1, { ...effortOf({}), work: 1e5 * 1.15 ** i });
+    const records = comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run', step: 20 });
+    return decide(runner, claim, records, 'every-run').outcome;
+  });
+  // The smallest budgets end within the first run in high precision.
+  const changes = outcomes.filter((outcome, i) => outcome !== outcomes[i - 1]);
+  expect(changes.slice(-2)).toEqual(['unknown', 'violated']);
+});
