@@ -10,6 +10,7 @@ export const multiplicative = noise({
 
   build: ({ size }) => ({
     facts: { unbiased: [], 'strong-growth': [roundedUp(1 + size * size)] },
+    relativeDeviation: size,
     dependent(A, g, stream) {
       const factor = A.of(1 + size * stream.sign());
       for (let i = 0; i < g.length; i++) g[i] = A.mul(factor, g[i]);

@@ -30,6 +30,8 @@ class Expectation {
 export interface MomentsSpace extends Space {
   /** Adds a new noise vector to x. It has the variance of the space in each coordinate, and is multiplied by `factor`. */
   addNoise(x: Vector, factor?: Scalar): void;
+  /** Multiplies x by a new random factor with mean 1 and this standard deviation. Each noise vector must be one number times its row. */
+  multiplyByNoise(x: Vector, deviation: Scalar): void;
   /** out_i = spectrum_i (x_i - center_i) */
   applyDiagonal(x: Vector, spectrum: readonly Scalar[], center: readonly Scalar[], out: Vector): void;
   /** Returns the value of a scalar, whether it is an expectation or deterministic. */
@@ -37,6 +39,27 @@ export interface MomentsSpace extends Space {
 }
 
 export const parts = (x: Vector): MomentsVector => x as unknown as MomentsVector;
+
+/** Returns the R of a QR decomposition, by Givens rotations. Its d rows have the same sum of outer products as the given ones. */
+function triangularFactor(A: Field, rows: readonly (readonly Scalar[])[]): Scalar[][] {
+  const zero = A.of(0);
+  const triangle = rows[0].map(() => rows[0].map(() => zero));
+  for (const row of rows.map((given) => [...given]))
+    for (const [j, pivot] of triangle.entries()) {
+      if (A.compare(row[j], zero) === 0) continue;
+      // The squares of the entries themselves could underflow.
+      const size = A.add(A.abs(pivot[j]), A.abs(row[j]));
+      const a = A.div(pivot[j], size);
+      const b = A.div(row[j], size);
+      const length = A.sqrt(A.add(A.mul(a, a), A.mul(b, b)));
+      for (let i = j; i < row.length; i++) {
+        const rotated = A.div(A.add(A.mul(a, pivot[i]), A.mul(b, row[i])), length);
+        row[i] = A.div(A.sub(A.mul(a, row[i]), A.mul(b, pivot[i])), length);
+        pivot[i] = rotated;
+      }
+    }
+  return triangle;
+}
 
 export function momentsSpace(dim: number, A: Field, variance: readonly Scalar[]): MomentsSpace {
   let noiseCount = 0;
@@ -124,6 +147,12 @@ export function momentsSpace(dim: number, A: Field, variance: readonly Scalar[])
     addNoise(x, factor = one) {
       const row = new Array<Scalar>(dim).fill(factor);
       parts(x).noises[noiseCount++] = row;
+    },
+    multiplyByNoise(x, deviation) {
+      // The added term is uncorrelated with the past, and has the second moments of x. So d rows can stand for it.
+      const { fixed, noises } = parts(x);
+      for (const row of triangularFactor(A, [fixed, ...noises.filter((noise) => noise !== undefined)]))
+        noises[noiseCount++] = combined(deviation, row, zero, undefined);
     },
     applyDiagonal(x, spectrum, center, out) {
       const from = parts(x);

@@ -57,9 +57,12 @@ describe('common combinations of assumptions', () => {
 });
 
 describe('noise that grows with the gap and the gradient', () => {
-  it('has moments on quadratics that agree with the enumeration of all sample paths', () => {
+  it.each([
+    ['second-moment-growth(A, B, C)', 'noise/'],
+    ['strong-growth(rho)', 'noise/multiplicative'],
+  ])('has moments on quadratics that agree with the enumeration of all sample paths: %s', (growth, noise) => {
     const underTest = stated({
-      assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'second-moment-growth(A, B, C)'],
+      assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', growth],
       method: 'x+ = x - g(x)/(2*L) + (x - x-)/4',
       claim: 'E[gap + L*distSquared] <= Delta',
     });
@@ -73,7 +76,7 @@ describe('noise that grows with the gap and the gradient', () => {
         ? [{ testCase, scenario: setting.name, origin: 'drawn' as const }]
         : [];
     });
-    expect(exact.length).toBeGreaterThan(5);
+    expect(exact.filter(({ scenario }) => scenario.includes(noise)).length).toBeGreaterThan(5);
     // Moments do not apply to a left side that is not affine in the measures.
     const enumerated = { ...claim, left: underTest.theorem.parse('abs(gap + L*distSquared)') };
     for (const entry of exact) {
