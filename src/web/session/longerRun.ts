@@ -2,12 +2,15 @@
 
 import { seriesOf } from '../../api/experiments/seriesData.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { abortingAfter, WORK_PER_SECOND } from '../../common/work.js';
 import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { violatedHypotheses } from '../../model/simulation/userTestCase.js';
 
 /** A run with fewer iterations is lengthened to `LONG_RUN`. */
 const SHORT_RUN = 10;
 const LONG_RUN = 40;
+/** If the epochs of a method double in length, 40 of them would never end. */
+const MAX_WORK = 2 * WORK_PER_SECOND;
 
 /** Returns the test case with a longer horizon, if its hypotheses allow that and the further iterations move within the bound. */
 export function withLongerRun(underTest: TheoremUnderTest, testCase: TestCase, claim: number, seed: number): TestCase {
@@ -18,7 +21,9 @@ export function withLongerRun(underTest: TheoremUnderTest, testCase: TestCase, c
   try {
     if (Array.from(violatedHypotheses(underTest, longer)).length > 0) return testCase;
     const options = { instance, params: longer.parameters, claim, seed, ignoresHypotheses: true, runs: 20 };
-    const { at, measured, violated } = seriesOf(id, theorem, library, options);
+    const series = abortingAfter(MAX_WORK, () => seriesOf(id, theorem, library, options));
+    if (!series) return testCase;
+    const { at, measured, violated } = series.value;
     const hasMoved = measured.values.at(-1) !== measured.values.at(-SHORT_RUN);
     return at.length >= SHORT_RUN && hasMoved && !violated.includes(true) ? longer : testCase;
   } catch (error) {
