@@ -27,8 +27,9 @@ const codeBlock = (language: string, code: Lines): string => `~~~${language}\n${
 const image = (type: string, base64: string): string =>
   `<p><img alt="The figure that the code above draws" src="data:${type};base64,${base64.replace(/\s/g, '')}"></p>`;
 
-/** The pages are written one folder below the root of the documentation. */
-const linkToDocs = (markdown: string): string => markdown.replace(/\]\((?:\.\.\/)+docs\//g, '](../');
+/** The pages of all notebooks are written into one folder, below the root of the documentation. */
+const linkToDocs = (markdown: string): string =>
+  markdown.replace(/\]\((?:\.\.\/)+docs\//g, '](../').replace(/\]\((?:[\w.-]+\/)*([\w-]+)\.ipynb/g, ']($1.md');
 
 function renderOutput({ text, data = {} }: Output): string {
   const { 'image/svg+xml': svg, 'image/png': png, 'text/html': html } = data;
