@@ -65,7 +65,7 @@ it('never passes an excess that high precision has repeated, wherever the budget
   const [claim] = underTest.theorem.claims;
   // The excess is 10%, but next to L*D^2 it looks like a rounding error.
   const instance = { spectrum: [1, 1e-9], start: [0, 1] };
-  const objective = { scenario: 'strongly-convex/quadratic', instance, beyond: true };
+  const objective = { scenario: 'strongly-convex/quadratic', instance, beyond: true } as const;
   const testCase = { instance: { objective }, parameters: { T: 20 } };
   const entry = { testCase, scenario: objective.scenario, origin: 'drawn' } as const;
   const outcomes = Array.from({ length: 60 }, (_, i) => {
