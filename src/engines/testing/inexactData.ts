@@ -6,9 +6,11 @@
  * natural scale.
  */
 
+import { COUNT } from '../../language/ir/build.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import type { Measurements } from '../../model/definitions/theorem.js';
-import { AXES, fieldOf } from '../../model/problems/assumption.js';
+import { AXES, conditionAssumption, fieldOf, isCondition } from '../../model/problems/assumption.js';
+import type { Facts } from '../../model/problems/facts.js';
 import type { ProblemSetup } from '../../model/problems/problemSetup.js';
 import type { Comparison } from '../../model/simulation/compare.js';
 import {
@@ -21,6 +23,7 @@ import { variableFor } from '../../model/simulation/describe.js';
 import type { Observed } from '../../model/simulation/prepareRuns.js';
 import {
   buildSetup,
+  factsOf,
   measuredSymbols,
   type Precision,
   preciseField,
@@ -80,22 +83,32 @@ export function survivesLooserConstants(
   };
 }
 
+/** Only a declared count is exact. Any other integer may be a rounded value, as 1 - rho^2 is for rho = 1e-15. */
 function withLooserConstants({ library }: TheoremUnderTest, setup: ProblemSetup): ProblemSetup {
-  const loosen = (value: number, direction?: string): number =>
-    Number.isInteger(value) ? value : value * (direction === 'lower' ? 1 - CONSTANT_ERROR : 1 + CONSTANT_ERROR);
+  const loosen = (value: number, { is, isCount }: { is?: string; isCount?: boolean } = {}): number =>
+    isCount ? value : value * (is === 'lower' ? 1 - CONSTANT_ERROR : 1 + CONSTANT_ERROR);
+  const loosenFacts = (facts: Facts): Facts =>
+    Object.fromEntries(
+      Object.entries(facts).map(([fact, values]) => {
+        const [property] = fact.split('@');
+        const assumption = isCondition(property) ? conditionAssumption(property) : library.assumptions[property];
+        return [fact, values.map((value, i) => loosen(value, assumption?.constants?.[i]))];
+      }),
+    );
   const components = AXES.flatMap((axis) => {
     const component = setup[fieldOf(axis)];
     if (!component) return [];
-    const facts = Object.entries(component.facts).map(([fact, values]) => {
-      const constants = library.assumptions[fact.split('@')[0]]?.constants;
-      return [fact, values.map((value, i) => loosen(value, constants?.[i]?.is))];
-    });
-    const constants = Object.entries(component.constants ?? {}).map(([symbol, value]) => [symbol, loosen(value)]);
-    return [
-      [fieldOf(axis), { ...component, facts: Object.fromEntries(facts), constants: Object.fromEntries(constants) }],
-    ];
+    const constants = Object.entries(component.constants ?? {}).map(([symbol, value]) => [
+      symbol,
+      loosen(value, { isCount: symbol === COUNT.symbol }),
+    ]);
+    const facts = loosenFacts(component.facts);
+    return [[fieldOf(axis), { ...component, facts, constants: Object.fromEntries(constants) }] as const];
   });
-  return { ...setup, ...Object.fromEntries(components) };
+  const looser: ProblemSetup = { ...setup, ...Object.fromEntries(components) };
+  // A derived constant inherits the errors of the declared ones, and is then rounded itself.
+  const declared = components.map(([, { facts }]) => facts);
+  return { ...looser, written: Object.assign(loosenFacts(factsOf(library, looser)), ...declared) };
 }
 
 /**

@@ -43,6 +43,8 @@ export interface Assumption {
     readonly symbol: string;
     readonly dimension: string;
     readonly is: BoundDirection;
+    /** Whether it counts something. A counterexample must survive a rounding error in every other constant. */
+    readonly isCount?: boolean;
   }[];
   /** The values of a constant for which the class is defined, such as `{ sigma2: 'sigma2 >= 0' }`. Default: positive. */
   readonly ranges?: Readonly<Record<string, string>>;

@@ -9,7 +9,7 @@ export const coordinates = assumption({
   axis: 'objective',
   definition: 'Coordinate oracle: f has n coordinates, which a method may update one at a time.',
   latex: 'x \\in \\mathbb R^n',
-  constants: [{ symbol: 'n', dimension: '1', is: 'exact' }],
+  constants: [{ symbol: 'n', dimension: '1', is: 'exact', isCount: true }],
   ranges: { n: 'n >= 1' },
   audit: ({ problem }, [n]) => (problem?.dim === n ? undefined : `there are ${problem?.dim} coordinates`),
 });
@@ -21,7 +21,7 @@ export const coordinateSmooth = assumption({
   latex: '|\\partial_i f(x + t e_i) - \\partial_i f(x)| \\le L |t|',
   constants: [
     { symbol: 'L', dimension: 'F/X^2', is: 'upper' },
-    { symbol: 'n', dimension: '1', is: 'exact' },
+    { symbol: 'n', dimension: '1', is: 'exact', isCount: true },
   ],
   ranges: { n: 'n >= 1' },
   implies: [implication(['coordinate-smooth'], 'coordinates', ([, n]) => [n])],

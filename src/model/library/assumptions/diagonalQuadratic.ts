@@ -28,7 +28,7 @@ export const distinctCurvatures = assumption({
   axis: 'objective',
   definition: 'Clustered spectrum: f is a quadratic whose Hessian has at most m distinct eigenvalues.',
   latex: '|\\{\\lambda_i\\}| \\le m',
-  constants: [{ symbol: 'm', dimension: '1', is: 'exact' }],
+  constants: [{ symbol: 'm', dimension: '1', is: 'exact', isCount: true }],
   implies: [implication(['distinct-curvatures'], 'quadratic', () => [])],
   audit({ problem }, [m]) {
     const spectrum = problem?.objective?.diagonal?.spectrum;

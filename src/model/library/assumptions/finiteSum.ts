@@ -20,7 +20,7 @@ export const finiteSum = assumption({
   axis: 'objective',
   definition: 'Finite sum: f = (f_1 + ... + f_n)/n.',
   latex: 'f = \\tfrac1n \\sum_{i=1}^n f_i',
-  constants: [{ symbol: 'n', dimension: '1', is: 'exact' }],
+  constants: [{ symbol: 'n', dimension: '1', is: 'exact', isCount: true }],
   ranges: { n: 'n >= 1' },
   audit(setup, [n], stream) {
     const problem = setup.problem;
