@@ -28,7 +28,9 @@ export const holderHessian = scenario({
             return A.add(A.div(A.mul(A.of(mu), A.mul(x, x)), two), A.div(power, divisor));
           },
           gradient([x], out) {
-            out[0] = A.mul(x, A.add(A.of(mu), A.div(A.pow(A.abs(x), exponent), A.add(one, exponent))));
+            // The derivative of |x|^p is infinite at 0, so the product rule would give NaN as the Hessian.
+            const power = A.compare(x, A.of(0)) === 0 ? A.of(0) : A.pow(A.abs(x), exponent);
+            out[0] = A.mul(x, A.add(A.of(mu), A.div(power, A.add(one, exponent))));
           },
         };
       }),

@@ -1,0 +1,36 @@
+/** Computes the Hessian of a problem by automatic differentiation of its gradient. */
+
+import { differentiating } from '../../../numerics/spaces/differentiating.js';
+import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+import { perField } from '../../problems/functions/buildingBlock.js';
+import type { Objective, Problem } from '../../problems/problem.js';
+
+/** The properties that imply a continuous Hessian. */
+const TWICE_DIFFERENTIABLE = ['twice-differentiable', 'quadratic', 'hessian-lipschitz', 'self-concordant'];
+
+export const isQuadratic = ({ objective, facts }: Problem): boolean =>
+  Boolean(objective!.isQuadratic || facts.quadratic);
+
+export const impliesHessian = (problem: Problem): boolean =>
+  isQuadratic(problem) || Object.keys(problem.facts).some((fact) => TWICE_DIFFERENTIABLE.includes(fact.split('@')[0]));
+
+/**
+ * A continuous Hessian is that of either piece at a knot, so |x| counts as x at 0. With the usual derivative 0, a gradient
+ * such as ±|x| would have the derivative 0 there.
+ */
+const differentiatingIn = perField((A) => {
+  const { field, jacobian } = differentiating(A);
+  const zero = A.of(0);
+  const abs = (x: Scalar): Scalar => (field.compare(x, zero) === 0 ? x : field.abs(x));
+  return { field: { ...field, abs }, jacobian };
+});
+
+export function hessianAt(A: Field, objective: Objective, x: readonly Scalar[]): Scalar[][] {
+  const { field, jacobian } = differentiatingIn(A);
+  const f = objective.inArithmetic!(field);
+  return jacobian((y) => {
+    const out = y.map(() => field.of(0));
+    f.gradient(y, out);
+    return out;
+  }, x);
+}
