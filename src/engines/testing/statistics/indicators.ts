@@ -65,6 +65,7 @@ export class Tally implements SampledClaim {
       flags: [],
       reason: obstacle(),
       isNegligible,
+      isAdverse: isNegative || lower > 1,
       runsNeeded: Math.ceil(Math.max(MIN_RUNS, runsToSettle(side, { runs, sd, allowed: rho, tolerance: 0 }))),
     };
 
