@@ -17,7 +17,8 @@ export const slope = scenario({
       dim: slope.length,
       start,
       objective: linear(slope),
-      facts: { convex: [], smooth: [L], lipschitz: [lengthOf(slope)] },
+      // A Lipschitz constant must be positive, and any will do for a constant function.
+      facts: { convex: [], smooth: [L], lipschitz: [lengthOf(slope) || 1] },
     };
   },
 });

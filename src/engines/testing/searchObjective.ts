@@ -17,11 +17,10 @@ import {
 import { scenarioLabel, type TestCase } from '../../model/simulation/prepareTestCase.js';
 import { type LabeledTestCase, TestRunner } from '../../model/simulation/testRunner.js';
 import { FLOAT_MARGIN } from '../../model/simulation/tolerances.js';
-import { auditTestCase } from '../../model/simulation/validateScenario.js';
 import type { Stream } from '../../numerics/random.js';
 import { CandidateFilter, PILOT_SAMPLE } from './candidateFilter.js';
 import type { Violation } from './claimResult.js';
-import { decide } from './confirm.js';
+import { auditDecision, decide } from './confirm.js';
 import { hasExactProbability } from './confirmProbability.js';
 import { attempt } from './perturbTestCase.js';
 import { estimateRatios } from './sampled.js';
@@ -78,6 +77,8 @@ export class SearchObjective {
   readonly refuted = new Map<number, Violation>();
   /** Why a claim is inconclusive: an excess was measured but not confirmed. */
   readonly open = new Map<number, string>();
+  /** The violations that leave a claim open because their test case fails its audit. */
+  readonly unaudited = new Map<number, Violation>();
   /** The largest work of the float64 runs for one claim on the latest test case. It exceeds `limit` if they were aborted. */
   latestWork = 0;
   private start = workDone();
@@ -236,11 +237,11 @@ export class SearchObjective {
     const before = this.spent;
     const decided = decide(runner, claim, [...new Set([largest, first])], mode);
     this.preciseWork += this.spent - before;
-    if (decided.outcome === 'holds') return;
-    // A degenerate instance may lack the properties that its scenario declares. The exception then skips it.
-    auditTestCase(runner.underTest, testCase);
-    if (decided.outcome === 'violated') this.refuted.set(index, decided.violation);
-    else this.open.set(index, decided.reason);
+    const audited = auditDecision(runner.underTest, testCase, decided);
+    if (audited.outcome === 'violated') this.refuted.set(index, audited.violation);
+    if (audited.outcome !== 'unknown') return;
+    this.open.set(index, audited.reason);
+    if (audited.unaudited) this.unaudited.set(index, audited.unaudited);
   }
 }
 

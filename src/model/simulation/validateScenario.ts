@@ -130,6 +130,20 @@ export function auditTestCase(underTest: TheoremUnderTest, { instance }: TestCas
   }
 }
 
+/**
+ * Explains why an excess on a test case is not a counterexample, if its audit fails. The excess is then undecided, since
+ * the audit itself may be wrong at an extreme instance.
+ */
+export function describeFailedAudit(underTest: TheoremUnderTest, testCase: TestCase): string | undefined {
+  try {
+    auditTestCase(underTest, testCase);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof ScenarioError)) throw error;
+    return `the excess is on an instance of ${error.where} that fails validation: ${error.problem}`;
+  }
+}
+
 function violationOf(
   library: Library,
   setup: ProblemSetup,

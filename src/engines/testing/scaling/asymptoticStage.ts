@@ -114,7 +114,7 @@ class AsymptoticTest {
 
   run(): AsymptoticFinding {
     const zero = this.zeroBoundViolation();
-    if (zero) return { order: this.describe('violated'), ...zero };
+    if (zero) return { order: this.describe(zero.violation ? 'violated' : 'inconclusive'), ...zero };
     if (this.scale < 1) noteCutShort();
     this.searchBox();
     this.followRisingProfiles();
@@ -141,12 +141,12 @@ class AsymptoticTest {
     }
   }
 
-  private confirm(constant: number, testCase: TestCase): Omit<AsymptoticFinding, 'order'> {
+  private confirm(constant: number, testCase: TestCase): Omit<AsymptoticFinding, 'order'> & { unaudited?: Violation } {
     const { underTest: original, seed, effort } = this.runner;
     const underTest = withExplicitConstant(original, this.claim.withConstant(constant));
     const decision = confirmExcess(new TestRunner(underTest, seed, effort), underTest.theorem.claims[0], testCase);
     if (decision.outcome === 'violated') return { violation: { violation: decision.violation, constant, underTest } };
-    return { reason: decision.outcome === 'unknown' ? decision.reason : undefined };
+    return decision.outcome === 'unknown' ? decision : {};
   }
 
   /** Looks for a test case whose bound is 0 but whose left side is positive, which refutes every constant. */
@@ -156,6 +156,7 @@ class AsymptoticTest {
       ['distance', 'if the run starts at the minimizer'],
       ['variance', 'without noise'],
     ];
+    let undecided: { reason?: string } | undefined;
     // A claim with an `accuracy` bounds a number of iterations, and is not tested in this way.
     for (const family of this.claim.accuracy ? [] : space.families)
       for (const [scale, when] of cases.filter(([name]) => family.scales.has(name))) {
@@ -163,11 +164,13 @@ class AsymptoticTest {
         const twoSteps = { ...point, logs: { ...point.logs, [HORIZON]: Math.LN2, 'condition number': Math.LN2 } };
         const testCase = space.testCase(twoSteps, { [scale]: 0 });
         const ratio = testCase && attempt(() => meter.measure(testCase, 'zero', { target: 16, most: 16 }));
-        const violation = ratio?.isBoundZero && ratio.low > 0 ? this.confirm(1, testCase!).violation : undefined;
+        if (!(ratio?.isBoundZero && ratio.low > 0)) continue;
+        const { violation, unaudited, reason } = this.confirm(1, testCase!);
+        if (unaudited) undecided ??= { reason };
         if (violation)
           return { violation, reason: `no constant works: the bound is 0 ${when}, but the left side is not` };
       }
-    return undefined;
+    return undecided;
   }
 
   /** A smaller budget has fewer and smaller test cases. A random method needs a minimum number of runs, so they shrink faster. */
