@@ -14,6 +14,7 @@ import type { CaseInput } from '../definitions/caseSpec.js';
 import { averagedIn, type Claim, isConditional } from '../definitions/claim.js';
 import type { Measure } from '../definitions/measure.js';
 import { type BoundMethod, parameterFormula } from '../definitions/method.js';
+import { expectHypothesesInDomains } from '../definitions/parameterDomains.js';
 import type { CheckedFormulas, ConstantFormulas, Theorem, TheoremKind } from '../definitions/theorem.js';
 import { gap } from '../library/measures/gaps.js';
 import { gradientNormSquared } from '../library/measures/gradients.js';
@@ -50,6 +51,7 @@ export function assemble(
   const conditions = data?.parameterConditions ?? numbers.filterFormulas(proposals);
   const used = [...claims, ...worstCaseClaims, ...claimsUpToConstants, ...mutants, ...ablations].flatMap(variablesOf);
   const method = run && boundMethod(run, context.subject);
+  if (method) expectHypothesesInDomains(method, context.rules, conditions, context.at('method'));
   const longRunMethod = used.some((variable) => isOfLongRun(context, variable)) ? method : undefined;
   const simulatedMethod = longRunMethod ? undefined : method;
   const computation = longRunMethod ? longRunComputation(longRunMethod, used) : (spec.computation ?? data?.computation);

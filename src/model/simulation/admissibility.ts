@@ -6,6 +6,7 @@ import type { Expr } from '../../language/ir/nodes.js';
 import { userName } from '../../language/ir/symbols.js';
 import { formulaText } from '../../language/print/formula.js';
 import { parameterFormula } from '../definitions/method.js';
+import { describeDomain, isInDomain } from '../definitions/parameterDomains.js';
 import type { ParameterRule, Theorem } from '../definitions/theorem.js';
 import { isCondition } from '../problems/assumption.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
@@ -63,6 +64,9 @@ function* undefinedMethodParameters(
     const values = firstIterations.map(compile(formula, floatField));
     if (!values.some(Number.isFinite))
       yield { hypothesis: name, text: `${name} = ${formulaText(formula, theorem.notation)} = ${values[1]}` };
+    // So is a method that takes L itself and divides by it. Any other value outside a domain is an error in the theorem.
+    if (floatField.toNumber(values[0]) === 0 && !isInDomain(theorem.method!, name, 0))
+      yield { hypothesis: name, text: `${name} = 0, but the method needs ${describeDomain(theorem.method!, name)}` };
     if (!symbols.includes('k')) constants[name] = values[0];
   }
   for (const divisor of constantDivisors(theorem.method?.checked)) {

@@ -2,7 +2,7 @@
 
 import { DefinitionError, formatValue } from '../../common/errors.js';
 import { extensibleCopy } from '../../common/records.js';
-import { countWork } from '../../common/work.js';
+import { countWork, withoutCounting } from '../../common/work.js';
 import { compile, freeSymbols, initialKey, previousKey } from '../../language/ir/formula.js';
 import type { Streams } from '../../numerics/random.js';
 import type { Field, Scalar, Vector } from '../../numerics/spaces/space.js';
@@ -10,6 +10,7 @@ import type { Measure } from '../definitions/measure.js';
 import type { BoundMethod, Method } from '../definitions/method.js';
 import { parameterFormula } from '../definitions/method.js';
 import type { MethodContext, Observer, RunView } from '../definitions/methodContext.js';
+import { expectInDomain } from '../definitions/parameterDomains.js';
 import type { Measurements } from '../definitions/theorem.js';
 import type { Problem } from '../problems/problem.js';
 import type { Started } from './compile/method.js';
@@ -47,6 +48,7 @@ type RoundingErrors = Readonly<Record<string, number>>;
  * Evaluates the parameters of a method in an arithmetic.
  *
  * @param formulas - The formulas that differ from the defaults.
+ * @throws InstanceError if a value is outside the domain of its parameter.
  */
 export function methodParameters(
   method: Method,
@@ -60,9 +62,15 @@ export function methodParameters(
     return withCounter;
   };
   return Object.fromEntries(
-    Object.entries(method.parameters).map(([name, [kind]]) => {
+    Object.entries(method.parameters).map(([name, [kind, , domain]]) => {
       const formula = parameterFormula({ method, with: formulas }, name);
       const evaluate = compile(formula, A);
+      if (domain)
+        expectInDomain(
+          method,
+          name,
+          withoutCounting(() => A.toNumber(evaluate(scope))),
+        );
       if (kind === 'integer') {
         const rounded = (all: typeof scope): number => Math.round(A.toNumber(evaluate(all)));
         if (!freeSymbols(formula).includes('k')) return [name, rounded(scope)];

@@ -16,6 +16,7 @@ import { slowestMode } from '../../../numerics/spectrum.js';
 import type { CaseSpec } from '../../definitions/caseSpec.js';
 import type { Method } from '../../definitions/method.js';
 import { bindMethod, parameterFormula } from '../../definitions/method.js';
+import { expectInDomain } from '../../definitions/parameterDomains.js';
 import type { Measurements, Observation, ObserveContext } from '../../definitions/theorem.js';
 import type { InstanceGenerator } from '../../problems/generators.js';
 import type { ProblemSetup } from '../../problems/problemSetup.js';
@@ -291,9 +292,10 @@ class Context<V> implements ComputationContext<V> {
     const { A, constants } = this;
     const bound = bindMethod(method, parameters);
     return Object.fromEntries(
-      Object.entries(method.parameters).map(([name, [kind]]) => {
+      Object.entries(method.parameters).map(([name, [kind, , domain]]) => {
         const formula = parameterFormula(bound, name);
         const value = compile(formula, A);
+        if (domain) expectInDomain(method, name, A.toNumber(value(constants)));
         if (kind === 'schedule' && !freeSymbols(formula).includes('k')) return [name, () => value(constants)];
         if (kind === 'schedule')
           return [name, (k: number) => value(Object.assign(Object.create(constants), { k: A.of(k) }))];

@@ -32,7 +32,7 @@ function combined(slopes: readonly RealVector[], weights: RealVector): number[] 
  * @param at - Increasing times. The first is the time of `start`.
  * @param accuracy - The largest local error, relative to 1 + |x|. A check allows a computation an error of 1e-10, so a
  *   tight claim needs the default.
- * @returns The solution at each time.
+ * @returns The solution at each time. It is NaN after the solution has blown up or left the domain of the velocity.
  * @example
  * flow(([x]) => [-x], [1], [0, 1])[1][0]; // 0.367879
  */
@@ -48,7 +48,7 @@ export function flow(
   let first = velocity(x, at[0]);
   for (let i = 1; i < at.length; i++) {
     let t = at[i - 1];
-    while (t < at[i]) {
+    while (t < at[i] && t + step > t) {
       const h = Math.min(step, at[i] - t);
       const slopes = [first];
       for (let s = 1; s < STAGES.length; s++)
@@ -61,8 +61,10 @@ export function flow(
         first = slopes[6];
         t = h < step ? at[i] : t + h;
       }
-      step = h * Math.min(4, Math.max(0.2, 0.9 * pow(allowed / (off + 1e-300), 0.2)));
+      // A NaN may vanish with a shorter step.
+      step = h * Math.min(4, Math.max(0.2, 0.9 * pow(allowed / (off + 1e-300), 0.2) || 0));
     }
+    if (t < at[i]) x = x.map(() => Number.NaN);
     solution.push([...x]);
   }
   return solution;

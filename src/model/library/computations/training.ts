@@ -5,6 +5,7 @@ import { floatField } from '../../../numerics/spaces/float64.js';
 import type { Scalar } from '../../../numerics/spaces/space.js';
 import type { ConfiguredMethod } from '../../definitions/method.js';
 import { bindMethod, parameterFormula } from '../../definitions/method.js';
+import { expectInDomain } from '../../definitions/parameterDomains.js';
 import type { Objective } from '../../problems/problem.js';
 import { iterates } from '../methods/iterates.js';
 import { layers, type RealActivation } from './layers.js';
@@ -37,6 +38,8 @@ export function runMethod(
     return scope;
   };
   const constant = scopeAt(0);
+  for (const [name, value] of Object.entries(constant))
+    if (name in method.parameters) expectInDomain(method, name, floatField.toNumber(value));
   // Several schedules are evaluated in the same iteration.
   let latest = { k: 0, scope: constant };
   const cachedScopeAt = (k: number): Record<string, Scalar> => {

@@ -23,13 +23,13 @@ export const adafactor = method({
     'X_{k+1} = (1 - \\eta_k\\lambda) X_k - \\eta_k \\max(\\epsilon_2, \\mathrm{RMS}(X_k))\\, U_k / \\max(1, \\mathrm{RMS}(U_k)/d),\\; U_k = G_k / \\sqrt{R_k C_k / \\mathbf{1}^\\top R_k}',
   parameters: {
     eta: ['schedule', 'eta'],
-    lambda: ['scalar', '0'],
-    power: ['scalar', '0.8'],
-    clip: ['scalar', '1'],
-    eps1: ['scalar', '1e-30'],
-    eps2: ['scalar', '0.001'],
-    factored: ['integer', '1'],
-    relative: ['integer', '1'],
+    lambda: ['scalar', '0', '(-inf, inf)'],
+    power: ['scalar', '0.8', '[0, inf)'],
+    clip: ['scalar', '1', '(0, inf)'],
+    eps1: ['scalar', '1e-30', '[0, inf)'],
+    eps2: ['scalar', '0.001', '[0, inf)'],
+    factored: ['integer', '1', '[0, 1]'],
+    relative: ['integer', '1', '[0, 1]'],
   },
 
   init({ space, oracle, streams }, { eta, lambda, power, clip, eps1, eps2, factored, relative }) {

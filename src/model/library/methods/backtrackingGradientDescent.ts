@@ -15,7 +15,7 @@ export const backtrackingGradientDescent = method({
   title: 'Gradient descent with backtracking',
   latex:
     'x_{k+1} = x_k - \\eta_k \\nabla f(x_k),\\; \\eta_k = \\max\\{s b^j : f(x_{k+1}) \\le f(x_k) - c\\,\\eta_k \\|\\nabla f(x_k)\\|^2\\}',
-  parameters: { s: ['scalar', 's'], b: ['scalar', 'b'], c: ['scalar', 'c'] },
+  parameters: { s: ['scalar', 's', '(0, inf)'], b: ['scalar', 'b', '(0, 1)'], c: ['scalar', 'c', '[0, 1)'] },
 
   variables: { 'd-': 'vector', s: 'scalar' },
   init({ space, oracle }, { s: first, b: shrink, c: decrease }) {

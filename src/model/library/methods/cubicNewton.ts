@@ -13,7 +13,7 @@ export const cubicNewton = method({
   title: "Newton's method, cubic regularization",
   latex:
     'x_{k+1} = x_k + \\arg\\min_d \\langle \\nabla f(x_k), d\\rangle + \\tfrac12 d^\\top \\nabla^2 f(x_k)\\, d + \\tfrac{M}{6}\\|d\\|^3',
-  parameters: { M: ['scalar', 'M'] },
+  parameters: { M: ['scalar', 'M', '(0, inf)'] },
 
   init({ space, oracle }, { M: regularization }) {
     const grad = space.zeros();

@@ -12,7 +12,7 @@ import { method } from '../../simulation/defineMethod.js';
 export const cyclicCoordinateDescent = method({
   title: 'Cyclic coordinate descent',
   latex: 'x \\leftarrow x - \\eta\\,\\partial_i f(x)\\, e_i,\\; i = 1, \\dots, n',
-  parameters: { eta: ['scalar', 'eta'] },
+  parameters: { eta: ['scalar', 'eta', '(-inf, inf)'] },
 
   init({ space, oracle }, { eta: stepSize }) {
     const derivative = space.zeros();

@@ -13,7 +13,7 @@ import { method } from '../../simulation/defineMethod.js';
 export const delayedGradientDescent = method({
   title: 'Gradient descent with a fixed delay',
   latex: 'x_{k+1} = x_k - \\eta_k g_k(x_{k-\\tau})',
-  parameters: { eta: ['schedule', 'eta'], tau: ['integer', 'tau'] },
+  parameters: { eta: ['schedule', 'eta'], tau: ['integer', 'tau', '[0, inf)'] },
 
   init({ space, oracle, start, streams }, { eta: stepSize, tau: delay }) {
     const grad = space.zeros();

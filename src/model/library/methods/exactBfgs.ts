@@ -15,7 +15,7 @@ export const exactBfgs = method({
   title: 'BFGS with exact line search',
   latex:
     'x_{k+1} = x_k - t_k H_k \\nabla f(x_k),\\; H_{k+1} = (I - \\frac{s y^\\top}{s^\\top y}) H_k (I - \\frac{y s^\\top}{s^\\top y}) + \\frac{s s^\\top}{s^\\top y}',
-  parameters: { L: ['scalar', 'L'] },
+  parameters: { L: ['scalar', 'L', '(0, inf)'] },
   init({ space, oracle }, { L }) {
     const { of, div, compare } = space.scalar;
     const pairs: CurvaturePair[] = [];

@@ -13,7 +13,7 @@ import { method } from '../../simulation/defineMethod.js';
 export const roundRobinEasgd = method({
   title: 'Elastic averaging in turns',
   latex: '(x^i, x) \\leftarrow (x^i - \\eta g^i - \\alpha (x^i - x),\\; x + \\alpha (x^i - x)),\\; i = 1, \\dots, p',
-  parameters: { eta: ['schedule', 'eta'], al: ['scalar', 'al'], p: ['integer', 'p'] },
+  parameters: { eta: ['schedule', 'eta'], al: ['scalar', 'al', '(-inf, inf)'], p: ['integer', 'p', '[1, inf)'] },
 
   variables: { x_i: 'family' },
   init({ space, oracle, start }, { eta: stepSize, al: elasticity, p: count }) {

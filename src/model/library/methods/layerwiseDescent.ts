@@ -14,7 +14,7 @@ import { method } from '../../simulation/defineMethod.js';
 export const layerwiseDescent = method({
   title: 'Layer-wise normalized descent (LARS)',
   latex: 'x_i \\leftarrow x_i - \\eta_k \\min(\\max(\\|x_i\\|, s), S) \\frac{g_i(x)}{\\|g_i(x)\\|}',
-  parameters: { eta: ['schedule', 'eta'], s: ['scalar', 's'], S: ['scalar', 'S'] },
+  parameters: { eta: ['schedule', 'eta'], s: ['scalar', 's', '[0, inf)'], S: ['scalar', 'S', '[0, inf)'] },
 
   init({ space, oracle, streams }, { eta: stepSize, s: least, S: most }) {
     const { scalar } = space;

@@ -15,7 +15,12 @@ export const lbfgs = method({
   title: 'L-BFGS with backtracking',
   latex:
     'x_{k+1} = x_k - t_k H_k \\nabla f(x_k),\\; t_k = \\max\\{2^{-j} : f(x_{k+1}) \\le f(x_k) - c\\,t_k \\nabla f(x_k)^\\top H_k \\nabla f(x_k)\\}',
-  parameters: { m: ['integer', 'm'], c: ['scalar', 'c'], eps: ['scalar', 'eps'], L: ['scalar', 'L'] },
+  parameters: {
+    m: ['integer', 'm', '[0, inf)'],
+    c: ['scalar', 'c', '[0, 1)'],
+    eps: ['scalar', 'eps', '[0, inf)'],
+    L: ['scalar', 'L', '(0, inf)'],
+  },
   init({ space, oracle }, { m: memory, c: decrease, eps: threshold, L }) {
     const { of, mul, div, compare } = space.scalar;
     const search = backtracking(space, (x) => oracle.value(x), of(1), of(0.5));

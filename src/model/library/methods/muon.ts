@@ -10,9 +10,9 @@ import { method } from '../../simulation/defineMethod.js';
 const muonParameters = {
   eta: ['schedule', 'eta'],
   /** The weight of the old momentum in the moving average. */
-  beta: ['scalar', '0'],
+  beta: ['scalar', '0', '[0, 1]'],
   /** Decoupled weight decay. Its unit is an inverse distance, since eta is a length. */
-  lambda: ['scalar', '0'],
+  lambda: ['scalar', '0', '(-inf, inf)'],
 } as const;
 
 /** Returns a function that overwrites each weight matrix M in a vector with -orthogonal(M), the descent direction. */
@@ -71,10 +71,10 @@ export const muon = method({
 });
 
 const newtonSchulzParameters = {
-  iterations: ['integer', '5'],
-  first: ['scalar', '3.4445'],
-  third: ['scalar', '-4.775'],
-  fifth: ['scalar', '2.0315'],
+  iterations: ['integer', '5', '[0, inf)'],
+  first: ['scalar', '3.4445', '(-inf, inf)'],
+  third: ['scalar', '-4.775', '(-inf, inf)'],
+  fifth: ['scalar', '2.0315', '(-inf, inf)'],
 } as const;
 
 /** Applies an odd polynomial of degree five repeatedly to the singular values of m / ||m||_F. */
@@ -135,7 +135,7 @@ export const nesterovMuon = method({
   parameters: {
     ...muonParameters,
     ...newtonSchulzParameters,
-    beta: ['scalar', 'beta'],
+    beta: ['scalar', 'beta', '[0, 1]'],
     past: ['schedule', 'beta'],
     current: ['schedule', '1 - beta'],
   },

@@ -26,7 +26,7 @@ export const optimizedGradientForNorm = method({
   title: 'Optimized gradient method for the gradient norm',
   latex:
     'y_{k+1} = x_k - \\eta \\nabla f(x_k),\\; x_{k+1} = y_{k+1} + \\tfrac{(\\theta_k - 1)(2\\theta_{k+1} - 1)}{\\theta_k(2\\theta_k - 1)} (y_{k+1} - y_k) + \\tfrac{2\\theta_{k+1} - 1}{2\\theta_k - 1} (y_{k+1} - x_k)',
-  parameters: { eta: ['scalar', 'eta'], T: ['integer', 'T'] },
+  parameters: { eta: ['scalar', 'eta', '(-inf, inf)'], T: ['integer', 'T', '[0, inf)'] },
 
   init(context, { eta: stepSize, T: horizon }) {
     const { space, oracle, start } = context;

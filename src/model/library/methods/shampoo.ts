@@ -17,7 +17,7 @@ export const shampoo = method({
   title: 'Shampoo',
   latex:
     'X_{k+1} = X_k - \\eta_k L_k^{-1/4} G_k R_k^{-1/4},\\; L_k = \\beta L_{k-1} + G_k G_k^\\top,\\; R_k = \\beta R_{k-1} + G_k^\\top G_k',
-  parameters: { eta: ['schedule', 'eta'], beta: ['scalar', 'beta'], eps: ['scalar', 'eps'] },
+  parameters: { eta: ['schedule', 'eta'], beta: ['scalar', 'beta', '[0, inf)'], eps: ['scalar', 'eps', '[0, inf)'] },
 
   init({ space, oracle, streams }, { eta: stepSize, beta: decay, eps: epsilon }) {
     const { field } = space.coordinates;

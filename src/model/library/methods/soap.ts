@@ -22,9 +22,9 @@ export const soap = method({
     'X_{k+1} = X_k - \\alpha_k Q_L \\bigl(Q_L^\\top \\hat M_k Q_R / (\\sqrt{\\hat V_k} + \\epsilon)\\bigr) Q_R^\\top',
   parameters: {
     alpha: ['schedule', 'alpha'],
-    beta1: ['scalar', 'beta1'],
-    beta2: ['scalar', 'beta2'],
-    eps: ['scalar', 'eps'],
+    beta1: ['scalar', 'beta1', '[0, 1)'],
+    beta2: ['scalar', 'beta2', '[0, 1)'],
+    eps: ['scalar', 'eps', '[0, inf)'],
   },
 
   init({ space, oracle, streams }, { alpha: stepSize, beta1: firstDecay, beta2: secondDecay, eps: epsilon }) {

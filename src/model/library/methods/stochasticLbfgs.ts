@@ -41,7 +41,7 @@ function limitedMemoryMatrix(space: Space, memory: number, L: Scalar) {
 export const scheduledLbfgs = method({
   title: 'L-BFGS with a step size schedule',
   latex: 'x_{k+1} = x_k - \\eta_k H_k \\nabla f(x_k)',
-  parameters: { eta: ['schedule', 'eta'], m: ['integer', 'm'], L: ['scalar', 'L'] },
+  parameters: { eta: ['schedule', 'eta'], m: ['integer', 'm', '[0, inf)'], L: ['scalar', 'L', '(0, inf)'] },
 
   init({ space, oracle }, { eta: stepSize, m: memory, L }) {
     const matrix = limitedMemoryMatrix(space, memory, L);
@@ -71,12 +71,12 @@ export const svrgLbfgs = method({
   latex:
     'y_{t+1} = y_t - \\eta H_t (\\nabla f_{S_t}(y_t) - \\nabla f_{S_t}(x_k) + \\nabla f(x_k)),\\; y_0 = x_k,\\; x_{k+1} = y_j,\\; j \\sim \\{0, \\dots, N - 1\\}',
   parameters: {
-    eta: ['scalar', 'eta'],
-    N: ['integer', 'N'],
-    m: ['integer', 'm'],
-    B: ['integer', 'B'],
-    P: ['integer', 'P'],
-    L: ['scalar', 'L'],
+    eta: ['scalar', 'eta', '(-inf, inf)'],
+    N: ['integer', 'N', '[1, inf)'],
+    m: ['integer', 'm', '[0, inf)'],
+    B: ['integer', 'B', '[1, inf)'],
+    P: ['integer', 'P', '[1, inf)'],
+    L: ['scalar', 'L', '(0, inf)'],
   },
 
   init({ space, oracle, streams }, { eta: stepSize, N: epochLength, m: memory, B: batchSize, P: period, L }) {

@@ -10,6 +10,12 @@ describe('flow', () => {
     expect(flow(([x]) => [x], [1], [0, 1]).at(-1)![0]).toBeCloseTo(Math.E, 10);
   });
 
+  it('ends with NaN once the velocity is NaN or the solution blows up', () => {
+    const solution = flow((_, t) => [t > 1.5 ? Number.NaN : 1], [0], [0, 1, 2, 3]).flat();
+    expect(solution).toEqual([0, expect.closeTo(1, 10), Number.NaN, Number.NaN]);
+    expect(flow(([x]) => [x * x], [1], [0, 2], 1e-6)[1]).toEqual([Number.NaN]);
+  });
+
   it('follows a velocity that depends on time', () => {
     expect(flow((_, t) => [2 * t], [0], [1, 3])[1][0]).toBeCloseTo(8, 10);
   });
