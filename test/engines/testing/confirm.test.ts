@@ -18,7 +18,7 @@ it.each([
 ])('gives the values of the worked example for the factor %s', (factor, excess, decision) => {
   const underTest = stated({
     assumes: ['smooth(L)', 'minimizer'],
-    method: 'x+ = x - h*∇f(x)/L',
+    method: 'x+ = x - h*∇f(x)',
     parameters: { h: '(0, 1)' },
     claim: `dist <= (${factor})^k*D`,
   });
@@ -36,11 +36,12 @@ it.each([
   expect(decide(runner, claim, recordsIn('float64'), 'every-run')).toMatchObject(decision);
 });
 
-// A constant that is not an integer may have been rounded. An integer is exact.
+// A constant that is not a count may have been rounded, also to an integer.
 it.each([
   [0.3, '1e-15', 'holds'],
   [0.3, '1e-12', 'violated'],
-  [3, '1e-15', 'violated'],
+  [3, '1e-15', 'holds'],
+  [3, '1e-12', 'violated'],
 ])('decides whether the rounding of L = %d explains a relative excess of %s', (L, excess, outcome) => {
   const underTest = stated({
     assumes: ['smooth(L)', 'minimizer'],

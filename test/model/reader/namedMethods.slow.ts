@@ -30,9 +30,11 @@ it.each(Object.entries(BUILTIN_METHODS))('runs %s', (method, { parameters }) => 
   const symbols = new Set(
     Object.values(parameters).flatMap(([, text]) => symbolsIn(parseExpression({ text, where: method }))),
   );
+  // The letter b is a batch size in some methods, and a shrink factor in another.
+  const isCount = (name: string): boolean => COUNTS.includes(name) && parameters[name]?.[2] !== '(0, 1)';
   const where = [...symbols]
     .filter((name) => !GIVEN.includes(name))
-    .map((name) => `${name} = ${COUNTS.includes(name) ? 2 : 0.1}`);
+    .map((name) => `${name} = ${isCount(name) ? 2 : 0.1}`);
   const errors: string[] = [];
   const runs = (assumes: string[]): boolean => {
     try {
