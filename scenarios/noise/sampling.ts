@@ -19,7 +19,7 @@ export const uniformSampling = noise({
  */
 export const boundedSampling = noise({
   title: 'Uniform sampling of one component with bounded gradients',
-  satisfies: 'unbiased bounded-variance bounded-second-moment bounded-noise surely-bounded-gradient',
+  satisfies: 'unbiased uniform-sampling bounded-variance bounded-second-moment bounded-noise surely-bounded-gradient',
   needs: 'finite-sum lipschitz@each',
   instance: record({}),
 
@@ -27,7 +27,7 @@ export const boundedSampling = noise({
     const each = problem!.facts['lipschitz@each'][0];
     return {
       facts: {
-        unbiased: [],
+        ...UNIFORM_SAMPLING.facts,
         'bounded-variance': [roundedUp(each * each)],
         'bounded-second-moment': [each],
         'bounded-noise': [roundedUp(each + lipschitzOf(problem!))],
@@ -45,11 +45,11 @@ export const boundedSampling = noise({
  */
 export const boundedVarianceSampling = noise({
   title: 'Uniform sampling of one component with bounded variance',
-  satisfies: 'unbiased bounded-variance bounded-second-moment',
+  satisfies: 'unbiased uniform-sampling bounded-variance bounded-second-moment',
   needs: 'finite-sum dissimilarity',
   instance: record({}),
   build: (_instance, problem) => ({
-    facts: unbiasedFacts(problem!, problem!.facts.dissimilarity[0]),
+    facts: { ...UNIFORM_SAMPLING.facts, ...unbiasedFacts(problem!, problem!.facts.dissimilarity[0]) },
     sampling: 'uniform',
   }),
 });
@@ -60,7 +60,7 @@ export const boundedVarianceSampling = noise({
  */
 export const additiveSampling = noise({
   title: 'Uniform sampling of one of several quadratics with a common Hessian',
-  satisfies: 'unbiased additive-noise',
+  satisfies: 'unbiased uniform-sampling additive-noise',
   needs: 'finite-sum dissimilarity quadratic@each minimizer',
   instance: record({}),
 
@@ -71,7 +71,7 @@ export const additiveSampling = noise({
       component.float64(plainKernels).gradient(Float64Array.from(minimizer!), gradient);
       return [...gradient];
     });
-    return { facts: { unbiased: [], 'additive-noise': [meanSquare(gradients)] }, sampling: 'uniform' };
+    return { facts: { ...UNIFORM_SAMPLING.facts, 'additive-noise': [meanSquare(gradients)] }, sampling: 'uniform' };
   },
 });
 
@@ -81,7 +81,7 @@ export const additiveSampling = noise({
  */
 export const strongGrowthSampling = noise({
   title: 'Uniform sampling of one component under interpolation',
-  satisfies: 'unbiased strong-growth',
+  satisfies: 'unbiased uniform-sampling strong-growth',
   needs: 'finite-sum interpolation smooth@each strongly-convex',
   instance: record({}),
 
@@ -89,6 +89,6 @@ export const strongGrowthSampling = noise({
     const { facts } = problem!;
     const [L] = facts['smooth@each'];
     const [mu] = facts['strongly-convex'] ?? facts['strongly-convex@each'];
-    return { facts: { unbiased: [], 'strong-growth': [roundedUp(L / mu)] }, sampling: 'uniform' };
+    return { facts: { ...UNIFORM_SAMPLING.facts, 'strong-growth': [roundedUp(L / mu)] }, sampling: 'uniform' };
   },
 });
