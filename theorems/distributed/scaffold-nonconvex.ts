@@ -17,7 +17,7 @@ export default theorem({
   tier: 'core',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
-  method: ['y_i = x', 'H times: y_i = y_i - eta*(∇f_i(y_i; ξ_i) - ∇f_i(x) + ∇f(x))', 'x+ = mean_i y_i'],
+  method: ['y_i = x', 'H times: ξ_i ~ D, y_i = y_i - eta*(∇f_i(y_i; ξ_i) - ∇f_i(x) + ∇f(x))', 'x+ = mean_i y_i'],
   parameters: { H: '1..inf' },
   where: ['0 < eta <= 1/(L*H)', 'q = 3/4*eta*L*(H - 1)', 'N = sqrt(sigma2)*(sqrt(eta*L/n) + eta*L*sqrt(H - 1))'],
   symbols: {

@@ -2,16 +2,14 @@
 
 import { isScalarFunction } from '../ir/functions.js';
 import type { Notation } from '../ir/nodes.js';
-import { allNodes, bareName, type Node, type StatementNode, ungrouped } from '../syntax/ast.js';
-import { adding, fail } from '../syntax/source.js';
+import { allNodes, bareName, type Node, type StatementNode } from '../syntax/ast.js';
 import { isOracleName, proximalFactors } from './calls.js';
 import { isBuiltInFunction } from './oracleFunctions.js';
 import { DEFAULT_NOTATION } from './prelude.js';
-import { loopOf } from './shorthands.js';
+import { Start } from './start.js';
 import {
   flattened,
   offsetOf,
-  offsetsUsed,
   operandNodes,
   readTargets,
   scriptsOf,
@@ -34,8 +32,8 @@ export interface TheoremSyntax {
   readonly bounded: readonly string[];
   /** The names in assumptions that are formulas. They hide built-in constants. */
   readonly ofAssumptions: readonly string[];
-  /** Whether a sequence of parameters has a value of its own for the index 0. */
-  readonly hasValueAtZero: boolean;
+  /** The equations among the hypotheses. */
+  readonly definitions: readonly StatementNode[];
   /** Whether x_1 is a coordinate, because the theorem's own function uses it as one. */
   readonly numbersCoordinates: boolean;
   /** The names of the functions that the assumptions or the definitions introduce. */
@@ -43,7 +41,7 @@ export interface TheoremSyntax {
 }
 
 export interface InferredNotation {
-  /** The roles that were given, and those that differ from the defaults. */
+  /** The first index, the roles that were given, and those that differ from the defaults. */
   readonly notation: Partial<Notation>;
   /** Whether nothing in the text tells the first index. */
   readonly isFirstGuessed: boolean;
@@ -51,33 +49,38 @@ export interface InferredNotation {
 
 const MOMENTS = ['E', 'Var', 'Vbb'];
 
-/** Built-in constants of the initial point. They do not tell what its index is. */
-const OF_INITIAL_POINT = ['D', 'Delta'];
-
 /**
  * @param given - The roles that the theorem states.
  * @throws {@link FormulaError} if x_1 could be the initial point as well as the result of the first iteration.
  */
 export function inferNotation(syntax: TheoremSyntax, given: Partial<Notation> = {}): InferredNotation {
   const roles = new Roles(syntax, given);
-  const { first, isGuessed } =
-    given.first === undefined ? roles.firstIndex() : { first: given.first, isGuessed: false };
   const inferred = {
     iterate: roles.iterate(),
     objective: roles.objective(),
     regularizer: roles.regularizer(),
-    first,
     ...roles.timeSymbols(),
   };
   const differing = Object.entries(inferred).filter(
     ([role, value]) => value !== undefined && value !== DEFAULT_NOTATION[role as keyof Notation],
   );
-  return { notation: { ...Object.fromEntries(differing), ...given }, isFirstGuessed: isGuessed };
+  const notation: Partial<Notation> = { ...Object.fromEntries(differing), ...given };
+  const { method, definitions, claims, others, declared, bounded, ofAssumptions } = syntax;
+  if (method.length === 0) return { notation, isFirstGuessed: false };
+  const start = new Start({
+    ...notation,
+    method,
+    counter: roles.counting.counter,
+    definitions,
+    ...(!syntax.numbersCoordinates && { claims, hypotheses: others }),
+    isDeclared: (name) => [...declared, ...bounded, ...ofAssumptions].includes(name),
+  });
+  return { notation: { ...notation, first: start.indexOfRule() }, isFirstGuessed: start.isGuessed };
 }
 
 class Roles {
   private readonly statements: readonly StatementNode[];
-  private readonly counting: ReturnType<typeof readTargets>;
+  readonly counting: ReturnType<typeof readTargets>;
   private readonly ofMethod: readonly Node[];
   private readonly ofFormulas: readonly Node[];
   private readonly variables: ReadonlySet<string>;
@@ -213,7 +216,10 @@ class Roles {
       return use && this.variables.has(use.head.name) && !use.head.mark ? use.scripts : [];
     };
     const limitOf = (node: Node): Node[] => {
-      if (node.kind === 'member' && node.set.kind === 'integers') return node.set.last ? [node.set.last] : [];
+      if (node.kind === 'member' && node.set.kind === 'integers')
+        return node.set.last && !scriptsOf(node.element)?.scripts.map(bareName).includes(counter)
+          ? [node.set.last]
+          : [];
       if (node.kind !== 'reduce' || !node.binder.upper) return [];
       const selects = allNodes(node.body).flatMap(indicesOf);
       const isOverTime = selects.some((index) => offsetOf(index)?.symbol === node.binder.variable.name);
@@ -238,105 +244,5 @@ class Roles {
     const isHorizon = usesCounter || this.namesCounter || this.ofMethod.some((node) => bareName(node) === free);
     const hasHorizon = this.given.horizon || this.ofFormulas.some((node) => bareName(node) === horizon);
     return isHorizon ? (hasHorizon ? {} : { horizon: free }) : { counter: free };
-  }
-
-  /** The first index is 1 if the method writes `x_{t+1} = ...`, and nothing refers to an earlier value than x_1. */
-  firstIndex(): { first?: 1; isGuessed: boolean } {
-    const { counter, targets } = this.counting;
-    const all = [...targets.values()];
-    const hasLoop = this.statements.some((statement) => loopOf(statement, counter));
-    // In `x_t = x_{t-1} - ...` the first iteration computes x_1.
-    if (!all.some(({ offset = 0 }) => offset > 0) || !this.namesCounter || hasLoop || this.syntax.numbersCoordinates)
-      return { isGuessed: false };
-    const sequences = new Map(
-      all.flatMap(({ name, offset, index }) => (offset === undefined || index ? [] : [[name, offset]])),
-    );
-    // Next to x_{t+1}, the initial value of `m_t = beta*m_{t-1} + ...` has the index before the first.
-    const lag = (name: string): number =>
-      Number(
-        sequences.get(name) === 0 &&
-          offsetsUsed(name, counter, this.statements.flatMap(operandNodes)).some((by) => by < 0),
-      );
-    const nodes = [...this.ofMethod, ...this.ofFormulas];
-    const numbered = nodes.flatMap((node) => {
-      const { head, scripts = [] } = scriptsOf(node) ?? {};
-      const [, base, digit] = /^(.+)([01])$/.exec(head?.name ?? '') ?? [];
-      // x0 is the initial point however the iterations are counted, but whoever writes it counts from 0.
-      if (sequences.has(base)) return [{ node, index: Number(digit), isLagged: false }];
-      const index = head && sequences.has(head.name) && scripts[0] ? offsetOf(scripts[0]) : undefined;
-      const isPower = node.kind === 'power' && !this.counting.hasSuperscripts && index?.offset !== 0;
-      return index && !index.symbol && !isPower
-        ? [
-            {
-              node,
-              index: index.offset + lag(head!.name),
-              isLagged: lag(head!.name) > 0 && head!.name !== DEFAULT_NOTATION.iterate,
-            },
-          ]
-        : [];
-    });
-    const usesBuiltIn = nodes.some(
-      (node) =>
-        OF_INITIAL_POINT.includes(bareName(node)!) &&
-        ![...this.syntax.declared, ...this.syntax.bounded, ...this.syntax.ofAssumptions].includes(bareName(node)!),
-    );
-    const atOne = numbered.find(({ index }) => index === 1);
-    if (numbered.some(({ index }) => index <= 0)) return { isGuessed: false };
-    if (atOne && usesBuiltIn && !all.some(({ start }) => start !== undefined))
-      fail(
-        atOne.node.span,
-        'it is not clear whether this is the initial value or the result of the first iteration',
-        'The field notation: { first: 1 } sets the index of the initial value.',
-        adding('method', `${counter} >= 1`, 'if it is the initial value'),
-        adding('method', `${counter} >= 0`, 'if it is the result'),
-      );
-    // The m_0 of `m_t = beta*m_{t-1} + ...` may also be the value that the iteration t = 0 uses.
-    if (atOne) return { first: 1, isGuessed: numbered.every(({ isLagged }) => isLagged) };
-    if (
-      usesBuiltIn ||
-      (!this.syntax.claims.some((claim) =>
-        allNodes(claim).some((node) => sequences.has(scriptsOf(node)?.head.name ?? '')),
-      ) &&
-        this.syntax.others.length === 0)
-    )
-      return { isGuessed: false };
-    // Whoever writes x+ counts from 0, so a sum from 1 leaves out the initial point.
-    const usesMarks = all.some(({ node }) => scriptsOf(node)?.head.mark === '+');
-    const starts = usesMarks ? [] : nodes.flatMap((node) => this.firstTermOf(node, sequences));
-    if (starts.some((start) => start <= 0)) return { isGuessed: false };
-    const isFromOne = starts.length > 0 || (this.dividesByCounter() && !this.syntax.hasValueAtZero);
-    return { first: isFromOne ? 1 : undefined, isGuessed: true };
-  }
-
-  /** Returns the first index of a sum over iterates, or that of its first iterate if this is smaller. */
-  private firstTermOf(node: Node, sequences: ReadonlyMap<string, number>): number[] {
-    const lower = node.kind === 'reduce' ? node.binder.lower : undefined;
-    const start = lower && offsetOf(lower.value);
-    if (node.kind !== 'reduce' || !start || start.symbol) return [];
-    const offsets = [...sequences.keys()].flatMap((name) => offsetsUsed(name, node.binder.variable.name, [node.body]));
-    return offsets.map((offset) => start.offset + Number(lower!.isStrict) + Math.min(0, offset));
-  }
-
-  /** Tests for a step size such as `1/t` or `c/(L*sqrt(t))`, in the method or in a definition without iterates. */
-  private dividesByCounter(): boolean {
-    const vanishes = (original: Node): boolean => {
-      const node = ungrouped(original);
-      if (node.kind === 'product')
-        return node.factors.some(({ operator, operand }) => operator !== '/' && vanishes(operand));
-      if (node.kind === 'call') return node.callee.name === 'sqrt' && vanishes(node.args[0]);
-      return bareName(node.kind === 'power' ? node.base : node) === this.counting.counter;
-    };
-    const steps = this.syntax.others.filter(
-      (node) => !allNodes(node).some((part) => part.kind === 'name' && this.variables.has(part.name)),
-    );
-    const nodes = [...this.ofMethod, ...steps.flatMap((node) => allNodes(node))];
-    // A definition by cases may avoid the division.
-    const inCases = new Set(nodes.flatMap((node) => (node.kind === 'if' ? allNodes(node) : [])));
-    return nodes.some(
-      (node) =>
-        node.kind === 'product' &&
-        !inCases.has(node) &&
-        node.factors.some(({ operator, operand }) => operator === '/' && vanishes(operand)),
-    );
   }
 }

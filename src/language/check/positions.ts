@@ -1,207 +1,246 @@
 /**
- * Infers which vectors of a method are positions. Translating the problem by c moves a position by c, and leaves a
- * gradient or a momentum unchanged. Call these factors 1 and 0 the weights. The positions are the set of states with
- * which the fewest lines and oracle calls have an unexpected weight.
+ * Infers which variables of a method are positions, for update rules and systems alike.
+ *
+ * Translating the problem by c moves a position by c, and leaves a gradient or a momentum unchanged. Call these factors
+ * 1 and 0 the weights. The positions are the states with which the fewest lines and oracle calls have a wrong weight:
+ *
+ *     y = c*z + (1 - c)*x;   z+ = z - ∇f(y);   x+ = y + m;   m+ = m/2
+ *
+ *     positions    weight of y    mismatches
+ *     x            1 - c          ∇f(y) and x+
+ *     x, z         1              none
+ *     x, z, m      1              x+ has the weight 2, and m+ has 1/2
+ *
+ * Each number such as c gets an arbitrary value, so no form of a weighted mean has to be recognized.
  */
 
 import { pow } from '../../numerics/pow.js';
-import type { Expr, Query, Statement, UpdateRule, Variable } from '../ir/nodes.js';
-import { allStatements, expressionsOf, isInitial, isQuery, isScalar, keyOf, targetsOf } from '../ir/traverse.js';
-import { adding, fail, type Span } from '../syntax/source.js';
+import { isScalarFunction } from '../ir/functions.js';
+import {
+  allNodes,
+  bareName,
+  childNodes,
+  type Factor,
+  type Node,
+  type NodeOf,
+  nameNode,
+  type StatementNode,
+  structureOf,
+} from '../syntax/ast.js';
+import { vectorQueryOf } from './calls.js';
+import { isBuiltInFunction } from './oracleFunctions.js';
+import { SAMPLE_ORACLE } from './samples.js';
+import { operandNodes } from './targets.js';
 
 /** All subsets of the states are compared, so their number is limited. */
 const MAX_STATES = 12;
-
-const TAKES_DIRECTION = new Set<Query>(['linearMinimizer', 'steepest', 'compress']);
-const GIVES_POSITION = new Set<Query>(['prox', 'project', 'linearMinimizer', 'minimizer']);
-
-/**
- * Sets `isPosition` of the variables, and returns the iterate.
- *
- * @param known - The iterate, if its name or the notation tells. Otherwise it is the only state that is a position.
- * @param points - The names of further variables that are known to be positions.
- * @throws {@link FormulaError} if the iterate, or the initial value of a state, is ambiguous.
- */
-export function inferPositions(
-  statements: readonly Statement[],
-  variables: readonly Variable[],
-  known: Variable | undefined,
-  span: Span,
-  points: readonly string[] = [],
-): Variable {
-  const isFixed = ({ name }: Variable): boolean => name === known?.name || points.includes(name);
-  const all = allStatements(statements);
-  const steps = all.filter((statement) => !isInitial(statement));
-  const chosen = new Set(
-    all.flatMap((statement) => (statement.kind === 'choose' ? statement.targets.map(({ variable }) => variable) : [])),
-  );
-  const open = variables.filter(
-    (variable) =>
-      variable.type.kind === 'vector' && !isFixed(variable) && (variable.role === 'state' || chosen.has(variable)),
-  );
-  const fixed = variables.filter((variable) => isFixed(variable) && variable.role === 'state');
-  const initialized = new Set(
-    all
-      .filter(isInitial)
-      .flatMap(targetsOf)
-      .map(({ variable }) => variable),
-  );
-  const candidates = open.length > MAX_STATES ? [new Set<Variable>(), new Set(open)] : likeliest(all, fixed, open);
-  const iterate = known ?? soleIterate(candidates, open, span);
-  const unclear = open.find(
-    (variable) =>
-      variable !== iterate &&
-      variable.role === 'state' &&
-      !initialized.has(variable) &&
-      candidates.some((set) => set.has(variable) !== candidates[0].has(variable)),
-  );
-  if (unclear) {
-    const initial = `${unclear.name}${unclear.axes.length > 1 ? '_i' : ''}0`;
-    const target = steps.flatMap(targetsOf).find(({ variable }) => variable === unclear)!;
-    fail(
-      target.span,
-      `it is not clear whether ${unclear.name} starts at 0 or at the initial point`,
-      'A line of the method can give an initial value.',
-      adding('method', `${initial} = 0`),
-      adding('method', `${initial} = ${iterate.name}0`),
-    );
-  }
-  const weights = new Weights([...fixed, ...candidates[0]], steps);
-  for (const variable of variables)
-    variable.isPosition = variable.type.kind === 'vector' && Math.abs(weights.of(variable) - 1) < TOLERANCE;
-  return iterate;
-}
-
-/** Tests whether translating the problem translates the run, for all values of the parameters. */
-export function isTranslationInvariant({ variables, statements }: UpdateRule): boolean {
-  const positions = variables.filter(({ isPosition }) => isPosition);
-  return new Weights(positions, allStatements(statements)).mismatches === 0;
-}
-
-function soleIterate(candidates: readonly ReadonlySet<Variable>[], open: readonly Variable[], span: Span): Variable {
-  const singles = open.filter(({ role, axes }) => role === 'state' && axes.length === 1);
-  const possible =
-    singles.length === 1 ? singles : singles.filter((variable) => candidates.some((set) => set.has(variable)));
-  if (possible.length === 1) return possible[0];
-  const names = (possible.length > 0 ? possible : singles).map(({ name }) => name);
-  return fail(
-    span,
-    `it is not clear which variable is the iterate${names.length > 0 ? `: ${names.join(' or ')}` : ''}`,
-    `Call it x, or add notation: { iterate: '${names[0] ?? 'w'}' }.`,
-  );
-}
-
-/** Returns the subsets of `open` with the fewest mismatches. */
-function likeliest(
-  steps: readonly Statement[],
-  fixed: readonly Variable[],
-  open: readonly Variable[],
-): Set<Variable>[] {
-  const subsets = Array.from(
-    { length: pow(2, open.length) },
-    (_, bits) => new Set(open.filter((_, i) => (bits >> i) & 1)),
-  );
-  if (subsets.length === 1) return subsets;
-  const counts = subsets.map((subset) => new Weights([...fixed, ...subset], steps).mismatches);
-  const least = Math.min(...counts);
-  return subsets.filter((_, i) => counts[i] === least);
-}
-
 const TOLERANCE = 1e-9;
 
-/** The weights of all variables after one iteration, given the states that are positions. */
-class Weights {
-  mismatches = 0;
-  private readonly weights: Map<Variable, number>;
-  private readonly numbers = new GenericValues();
+export interface PositionSetting {
+  readonly statements: readonly StatementNode[];
+  /** The variables that are known to be positions, and the other states that may be. */
+  readonly known: readonly string[];
+  readonly open: readonly string[];
+  /** Returns the name of the variable of which a node is a term. */
+  readonly variableOf: (node: Node) => string | undefined;
+  readonly isInitial: (target: Node) => boolean;
+  /** The names of further functions of a point, and that of the operator whose values are points. */
+  readonly functions?: readonly string[];
+  readonly map?: string;
+}
 
-  constructor(positions: readonly Variable[], steps: readonly Statement[]) {
-    this.weights = new Map(positions.map((position) => [position, 1]));
-    for (const statement of steps) {
-      const weight =
-        expressionsOf(statement)
-          .map((expr) => this.weightOf(expr))
-          .at(-1) ?? 0;
+/** Returns the readings with the fewest mismatches. */
+export function likeliestPositions(setting: PositionSetting): Weights[] {
+  const { open } = setting;
+  const subsets =
+    open.length > MAX_STATES
+      ? [[], open]
+      : Array.from({ length: 1 << open.length }, (_, bits) => open.filter((_, i) => (bits >> i) & 1));
+  const numbers = new Numbers(setting);
+  const readings = subsets.map((subset) => new Weights(setting, numbers, subset));
+  const least = Math.min(...readings.map(({ mismatches }) => mismatches));
+  return readings.filter(({ mismatches }) => mismatches === least || open.length > MAX_STATES);
+}
+
+/** Returns the right sides of a variable, other than its initial values. */
+const formulasOf = (name: string | undefined, { statements, variableOf, isInitial }: PositionSetting): Node[] =>
+  statements.flatMap((line) =>
+    name && line.kind === 'assign' && variableOf(line.target) === name && !isInitial(line.target) ? line.value : [],
+  );
+
+/** The weights of all variables after one iteration, given the states that are positions. */
+export class Weights {
+  mismatches = 0;
+  private readonly weights: Map<string, number>;
+
+  constructor(
+    private readonly setting: PositionSetting,
+    private readonly numbers: Numbers,
+    positions: readonly string[],
+  ) {
+    const { known, open, statements, variableOf, isInitial } = setting;
+    const states = [...known, ...open];
+    this.weights = new Map(states.map((name) => [name, Number(known.includes(name) || positions.includes(name))]));
+    for (const statement of statements) {
+      const [weight] = operandNodes(statement).map((node) => this.weightOf(node));
       // Only the oracle calls of an initial value count, because a position may start at 0.
-      if (statement.kind !== 'assign' || isInitial(statement)) continue;
-      const { variable } = statement.target;
-      if (isScalar(statement.target)) {
-        if (variable.role === 'local') this.numbers.set(variable, this.numbers.of(statement.value));
-      } else if (variable.role === 'state') this.expect(weight, this.of(variable));
-      else this.weights.set(variable, weight);
+      const name =
+        statement.kind === 'assign' && !isInitial(statement.target) ? variableOf(statement.target) : undefined;
+      if (name && states.includes(name)) this.expect(weight, this.of(name));
+      else if (name) this.weights.set(name, weight);
     }
   }
 
-  of(variable: Variable): number {
-    return this.weights.get(variable) ?? 0;
+  isPosition = (name: string): boolean => Math.abs(this.of(name) - 1) < TOLERANCE;
+
+  /** The lines of a system are in any order. An inner loop has the weight of the line that starts it. */
+  private of(name: string): number {
+    if (!this.weights.has(name)) {
+      const { setting, mismatches } = this;
+      const start = formulasOf(name, setting).find((value) => !allNodes(value).map(setting.variableOf).includes(name));
+      this.weights.set(name, 0);
+      if (start) this.weights.set(name, this.weightOf(start));
+      this.mismatches = mismatches;
+    }
+    return this.weights.get(name)!;
   }
 
   private expect(actual: number, expected: number): void {
     if (!(Math.abs(actual - expected) < TOLERANCE)) this.mismatches++;
   }
 
-  private weightOf(expr: Expr): number {
-    const [a, b, c] = expr.args;
-    if (expr.op === 'variable') return this.of(expr.variable);
-    if (expr.op === 'minimize') return Number(!isScalar(expr));
-    if (expr.op === 'reduce') return this.weightOf(c);
-    if (expr.op === 'if') {
-      const weight = this.weightOf(b);
-      this.expect(this.weightOf(c), weight);
-      return weight;
+  private weightOf(node: Node): number {
+    if (node.kind === 'name' && node.mark === '*') return Number(this.setting.known.includes(node.name));
+    const name = this.setting.variableOf(node.kind === 'bracket' ? node.callee : node);
+    if (name) return this.of(name);
+    const factors = this.numbers.factorsOf(node);
+    if (factors) return this.weightOfProduct(factors);
+    switch (node.kind) {
+      case 'group':
+        return this.weightOf(node.operand);
+      case 'negate':
+        return -this.weightOf(node.operand);
+      case 'binary':
+        if (node.operator !== '+' && node.operator !== '-') break;
+        return this.weightOf(node.left) + Number(`${node.operator}1`) * this.weightOf(node.right);
+      case 'reduce':
+        if (node.operator === 'argmin') return Number(!node.binder.upper);
+        return this.numbers.reduce(node, () => this.weightOf(node.body));
+      case 'if': {
+        const weight = this.weightOf(node.yes);
+        this.expect(this.weightOf(node.no), weight);
+        return weight;
+      }
+      case 'derivative':
+      case 'call': {
+        const oracle = this.numbers.oracleOf(node);
+        if (!oracle) break;
+        this.expect(this.weightOf(oracle.argument), oracle.takes);
+        return oracle.gives;
+      }
     }
-    if (expr.op === 'oracle') {
-      if (a && !isScalar(a)) this.expect(this.weightOf(a), Number(!TAKES_DIRECTION.has(expr.query)));
-      // The operator T has fixed points, and A and B have zeros.
-      return Number(GIVES_POSITION.has(expr.query) || (expr.query === 'operator' && expr.of!.symbol === 'T'));
-    }
-    const linear = expr.op === 'apply' ? this.linearWeight(expr.primitive, a, b) : undefined;
-    if (linear === undefined) for (const arg of expr.args) this.expect(this.weightOf(arg), 0);
-    return linear ?? 0;
+    for (const child of childNodes(node)) this.expect(this.weightOf(child), 0);
+    return 0;
   }
 
-  private linearWeight(primitive: string, a: Expr, b: Expr): number | undefined {
-    if (primitive === 'add') return this.weightOf(a) + this.weightOf(b);
-    if (primitive === 'subtract') return this.weightOf(a) - this.weightOf(b);
-    if (primitive === 'negate') return -this.weightOf(a);
-    if (primitive === 'multiply' && isScalar(a)) return this.weightOf(a) + this.numbers.of(a) * this.weightOf(b);
-    if (primitive === 'multiply' && isScalar(b)) return this.weightOf(b) + this.numbers.of(b) * this.weightOf(a);
-    const isQuotient = (primitive === 'divide' || primitive === 'divideOrZero') && isScalar(b);
-    return isQuotient ? this.weightOf(b) + this.weightOf(a) / this.numbers.of(b) : undefined;
+  private weightOfProduct(factors: readonly Factor[]): number {
+    const terms = factors.map(({ operator, operand }, i) => {
+      const weight = this.weightOf(operand);
+      return weight === 0 || operator === '/' ? weight : weight * this.numbers.product(factors.toSpliced(i, 1));
+    });
+    return terms.reduce((a, b) => a + b);
   }
 }
 
-/** Evaluates arithmetic with an arbitrary but fixed value in (0.1, 0.9) for every other subexpression. */
-export class GenericValues {
-  private readonly variables = new Map<Variable, number>();
-  private readonly others = new Map<string, number>();
+/** Evaluates arithmetic, with an arbitrary but fixed value in (0.1, 0.9) for every other part of a formula. */
+class Numbers {
+  private readonly values = new Map<Node | string, number>();
+  /** The index and the length of the innermost sum. */
+  private sum?: { readonly index: string; readonly length: number };
 
-  set(variable: Variable, value: number): void {
-    this.variables.set(variable, value);
+  constructor(private readonly setting: PositionSetting) {}
+
+  /** Returns the vector in a call of an oracle, with the weights of that vector and of the result. */
+  oracleOf(node: NodeOf<'call' | 'derivative'>): { argument: Node; takes: number; gives: number } | undefined {
+    const [argument] = node.args;
+    if (node.kind === 'derivative') return { argument, takes: 1, gives: 0 };
+    const { name } = node.callee;
+    const { functions = [], map } = this.setting;
+    const query = vectorQueryOf(node);
+    if (query === 'prox' || query === 'project') return { argument: node.args.at(-1)!, takes: 1, gives: 1 };
+    if (query === 'linearMinimizer') return { argument, takes: 0, gives: 1 };
+    if (query === 'compress' || query === 'steepest') return { argument, takes: 0, gives: 0 };
+    const isFunction =
+      ['f', SAMPLE_ORACLE, map, ...functions].includes(name) || (node.isTight && isBuiltInFunction(name));
+    return query || isFunction ? { argument, takes: 1, gives: Number(name === map) } : undefined;
   }
 
-  of(expr: Expr): number {
-    if (expr.op === 'literal') return Number(expr.digits);
-    if (expr.op === 'variable' && this.variables.has(expr.variable)) return this.variables.get(expr.variable)!;
-    // The rows of a mixing matrix sum to 1.
-    if (isQuery(expr, 'mixingWeight', 'randomMixingWeight')) return 1;
-    const operation = expr.op === 'apply' ? ARITHMETIC[expr.primitive] : undefined;
-    if (operation) return operation(this.of(expr.args[0]), expr.args[1] ? this.of(expr.args[1]) : 0);
-    const key = keyOf(expr);
-    if (!this.others.has(key)) this.others.set(key, 0.1 + 0.8 * Math.abs(Math.sin(1 + this.others.size ** 2)));
-    return this.others.get(key)!;
+  /** Returns the factors of a product, which may be written as a(b). */
+  factorsOf(node: Node): readonly Factor[] | undefined {
+    if (node.kind === 'product') return node.factors;
+    if (node.kind !== 'call' || node.args.length > 1 || isScalarFunction(node.callee.name) || this.oracleOf(node))
+      return undefined;
+    return [node.callee, node.args[0]].map((operand) => ({ operator: '*', operand }));
+  }
+
+  product = (factors: readonly Factor[]): number =>
+    factors.reduce(
+      (result, { operator, operand }) => (operator === '/' ? result / this.of(operand) : result * this.of(operand)),
+      1,
+    );
+
+  /** Returns the sum, or the mean, of equal terms. */
+  reduce({ operator, binder: { variable, lower, upper }, span }: NodeOf<'reduce'>, term: () => number): number {
+    if (operator !== 'sum') return term();
+    const first = lower ? this.of(lower.value) + Number(lower.isStrict) : Number(!upper?.isStrict);
+    const length = this.of(upper?.value ?? nameNode('n', span)) + Number(!upper?.isStrict) - first;
+    const outer = this.sum;
+    this.sum = { index: variable.name, length };
+    const total = length * term();
+    this.sum = outer;
+    return total;
+  }
+
+  private of(node: Node): number {
+    if (!this.values.has(node)) {
+      const key = structureOf(node);
+      if (!this.values.has(key)) this.values.set(key, 0.1 + 0.8 * Math.abs(Math.sin(1 + this.values.size ** 2)));
+      // A recurrence finds the arbitrary value.
+      this.values.set(node, this.values.get(key)!);
+      this.values.set(node, this.evaluate(node) ?? this.values.get(key)!);
+    }
+    return this.values.get(node)!;
+  }
+
+  private evaluate(node: Node): number | undefined {
+    const factors = this.factorsOf(node);
+    if (factors) return this.product(factors);
+    switch (node.kind) {
+      case 'number':
+        return Number(node.digits);
+      case 'group':
+        return this.of(node.operand);
+      case 'negate':
+        return -this.of(node.operand);
+      case 'binary':
+        return node.operator === '+' || node.operator === '-'
+          ? this.of(node.left) + Number(`${node.operator}1`) * this.of(node.right)
+          : undefined;
+      case 'power':
+        return pow(Math.abs(this.of(node.base)), this.of(node.exponent));
+      case 'reduce':
+        return this.reduce(node, () => this.of(node.body));
+      case 'name': {
+        // The weights of a sum add up to 1, as do the rows of a mixing matrix.
+        if (this.sum && node.subscripts.map(bareName).includes(this.sum.index)) return 1 / this.sum.length;
+        if (bareName(node) === 'W' || bareName(node) === 'I') return 1;
+        const [line, another] = this.setting.statements.filter(
+          (other) => other.kind === 'assign' && structureOf(other.target) === structureOf(node),
+        );
+        return line && !another ? this.of(operandNodes(line)[0]) : undefined;
+      }
+      default:
+        return undefined;
+    }
   }
 }
-
-const ARITHMETIC: Readonly<Partial<Record<string, (a: number, b: number) => number>>> = {
-  negate: (a) => -a,
-  add: (a, b) => a + b,
-  subtract: (a, b) => a - b,
-  multiply: (a, b) => a * b,
-  divide: (a, b) => a / b,
-  divideOrZero: (a, b) => a / b,
-  power: (a, b) => pow(Math.abs(a), b),
-  min: Math.min,
-  sqrt: (a) => Math.sqrt(Math.abs(a)),
-  abs: Math.abs,
-};

@@ -17,24 +17,28 @@ import {
   shiftOf,
   substitute,
 } from '../ir/traverse.js';
-import { allNodes, bareName, type Node, type RuleNode, type StatementNode } from '../syntax/ast.js';
-import { fail, replacing, type Span, spanText } from '../syntax/source.js';
+import { allNodes, bareName, childNodes, type Node, type RuleNode, type StatementNode } from '../syntax/ast.js';
+import { adding, fail, replacing, type Span, spanText } from '../syntax/source.js';
 import { checkDistribution } from './distributions.js';
 import { ifDetermined, TypeInference } from './inference.js';
 import { markIntegers } from './integers.js';
 import { commonType, describeType, expectScalar, widen } from './operators.js';
 import { isBuiltInFunction, otherFunction } from './oracleFunctions.js';
-import { inferPositions } from './positions.js';
+import { likeliestPositions, type Weights } from './positions.js';
 import { DEFAULT_NOTATION, problemScope } from './prelude.js';
 import { withRecurrencesAligned } from './recurrences.js';
+import { spellings, splitIndexSuffix } from './references.js';
 import type { Binding, Scope } from './scope.js';
-import { type ExplicitRule, explicitRule, inDependencyOrder } from './shorthands.js';
+import { explicitRule, inDependencyOrder } from './shorthands.js';
+import { Start } from './start.js';
 import {
   type Counting,
   flattened,
+  offsetOf,
   offsetsUsed,
   operandNodes,
   readTargets,
+  scriptsOf,
   symbolsOfStatement,
   type Target,
   targetNodes,
@@ -85,23 +89,14 @@ export function checkUpdateRule({ statements: nodes, span }: RuleNode, setting: 
       (name) => name !== setting.notation?.objective,
     ),
   });
+  const first = setting.notation?.first ?? new Start({ ...setting.notation, method: nodes, counter }).indexOfRule();
   // Whoever writes a sample means a stochastic gradient.
-  return new RuleChecker(explicit, explicit.sampling ? { ...setting, hasNoise: true } : setting, span).check();
-}
-
-/** Returns the index of the initial point. It is declared, or follows from the range of the counter or from the initial values. */
-function firstIndex(targets: readonly Target[], loop: ExplicitRule['loop'], lead: number, declared?: 0 | 1): 0 | 1 {
-  if (loop) {
-    const first = loop.first - (loop.isOfStart ? 0 : lead);
-    if ((first === 0 || first === 1) && first === (declared ?? first)) return first;
-    fail(
-      loop.span,
-      `this range gives the initial point the index ${first}`,
-      'Its index must be 0 or 1, and the same everywhere.',
-    );
-  }
-  const starts = targets.flatMap(({ start }) => (start !== undefined && Number.isFinite(start) ? start : []));
-  return declared ?? (starts.length > 0 && starts.every((start) => start === 1) ? 1 : 0);
+  return new RuleChecker(
+    explicit.statements,
+    first,
+    explicit.sampling ? { ...setting, hasNoise: true } : setting,
+    span,
+  ).check();
 }
 
 /** The engines know these by name, so a variable with such a name gets another symbol. */
@@ -121,7 +116,7 @@ class RuleChecker {
   private readonly constants = new Set<Variable>();
   /** 1 if iteration t computes x_t from x_{t-1}. */
   private readonly lead: number;
-  private readonly first: 0 | 1;
+
   private readonly objective: string;
   private iterate?: Variable;
   /** What the current round has seen so far. */
@@ -129,7 +124,8 @@ class RuleChecker {
   private readonly ranges = new Map<string, Expr>();
 
   constructor(
-    { statements: nodes, loop }: ExplicitRule,
+    nodes: readonly StatementNode[],
+    private readonly first: 0 | 1,
     private readonly setting: RuleSetting,
     private readonly span: Span,
   ) {
@@ -145,7 +141,7 @@ class RuleChecker {
     )
       fail(span, `${counter} counts the iterations, and is also declared as a parameter`, 'Rename the parameter.');
     this.lead = Number(!targets.some(({ offset = 0 }) => offset > 0) && targets.some(({ offset }) => offset === 0));
-    this.first = firstIndex(targets, loop, this.lead, setting.notation?.first);
+
     this.nodes = inDependencyOrder(withRecurrencesAligned(nodes, counter, this.first), counter);
     this.all = flattened(this.nodes);
     this.counting = readTargets(this.all, counter);
@@ -183,10 +179,7 @@ class RuleChecker {
       .map((statement) => mapExpressions(statement, (expr) => this.withInitialConstants(withoutRows(expr))));
     const { statements, totals } = withRunningTotals(checked);
     variables.push(...totals);
-    const iterate = inferPositions(statements, variables, this.iterate, this.span, [
-      ...(this.setting.points ?? []),
-      ...[...this.constants].map(({ name }) => name),
-    ]);
+    const { iterate, isTranslationInvariant } = this.markPositions();
     for (const variable of variables) variable.symbol = this.symbolOf(variable, iterate);
     markIntegers(statements);
     const { counter, hasSuperscripts } = this.counting;
@@ -204,7 +197,77 @@ class RuleChecker {
     markRandomVariables(rule);
     const defaultTime = (of: Variable): Expr | undefined => (this.constants.has(of) ? literal(0) : undefined);
     const bindings = new Map([...this.byName].map(([name, all]) => [name, { variables: all, defaultTime }]));
-    return { ...rule, hasSuperscripts, bindings, declaredRange: (name) => this.ranges.get(name) };
+    return {
+      ...rule,
+      isTranslationInvariant,
+      hasSuperscripts,
+      bindings,
+      declaredRange: (name) => this.ranges.get(name),
+    };
+  }
+
+  /**
+   * Sets `isPosition` of the variables. If no name tells the iterate, it is the only state that is a position.
+   *
+   * @throws {@link FormulaError} if the iterate, or the initial value of a state, is ambiguous.
+   */
+  private markPositions(): { iterate: Variable; isTranslationInvariant: boolean } {
+    const { points = [], functions = [], notation } = this.setting;
+    const { targets, hasSuperscripts } = this.counting;
+    const vectors = [...this.variables].filter(([, { type }]) => type.kind === 'vector');
+    const names = vectors.map(([, { name }]) => name);
+    const known = [...points, ...[...this.constants, this.iterate].flatMap((state) => state?.name ?? [])];
+    const chosen = this.all.flatMap((statement) => (statement.kind === 'choose' ? statement.targets : []));
+    const open = vectors.filter(
+      ([{ node }, { name, role }]) => !known.includes(name) && (role === 'state' || chosen.includes(node)),
+    );
+    const readings = likeliestPositions({
+      statements: this.all,
+      known,
+      open: [...new Set(open.map(([{ name }]) => name))],
+      variableOf: (node) => {
+        const isPower = node.kind === 'power' && !(hasSuperscripts && offsetOf(node.exponent)?.offset !== 2);
+        const head = isPower ? undefined : scriptsOf(node)?.head;
+        const spelled = head ? [...spellings(head).map(({ name }) => name), splitIndexSuffix(head.name)?.base] : [];
+        return spelled.find((name) => names.includes(name!));
+      },
+      isInitial: (target) => targets.get(target)!.start !== undefined,
+      functions: [this.objective, ...functions, notation?.regularizer ?? []].flat(),
+      map: notation?.map ?? (notation?.operator ? undefined : 'T'),
+    });
+    const [best] = readings;
+    const iterate = this.iterate ?? this.soleIterate(readings);
+    const hasStart = (state: Variable): boolean =>
+      vectors.some(([{ start }, other]) => other === state && start !== undefined);
+    for (const [{ name, node, index }, state] of open) {
+      const isClear = readings.every((reading) => reading.isPosition(name) === best.isPosition(name));
+      if (isClear || state === iterate || state.role !== 'state' || hasStart(state)) continue;
+      const initial = `${name}${index ? '_i' : ''}0`;
+      fail(
+        node.span,
+        `it is not clear whether ${name} starts at 0 or at the initial point`,
+        'A line of the method can give an initial value.',
+        adding('method', `${initial} = 0`),
+        adding('method', `${initial} = ${iterate.name}0`),
+      );
+    }
+    for (const variable of this.variables.values())
+      variable.isPosition = variable.type.kind === 'vector' && best.isPosition(variable.name);
+    return { iterate, isTranslationInvariant: best.mismatches === 0 };
+  }
+
+  private soleIterate(readings: readonly Weights[]): Variable {
+    const singles = this.singleStates().filter(({ type }) => type.kind === 'vector');
+    const possible = singles.filter(
+      ({ name }) => singles.length === 1 || readings.some((reading) => reading.isPosition(name)),
+    );
+    if (possible.length === 1) return possible[0];
+    const names = (possible.length > 0 ? possible : singles).map(({ name }) => name);
+    return fail(
+      this.span,
+      `it is not clear which variable is the iterate${names.length > 0 ? `: ${names.join(' or ')}` : ''}`,
+      `Call it x, or add notation: { iterate: '${names[0] ?? 'w'}' }.`,
+    );
   }
 
   /** A method cannot use x*, but its step size can be tuned to the constants D = |x_0 - x*| and Delta = f(x_0) - f*. */
@@ -302,13 +365,11 @@ class RuleChecker {
     if (offsetOf(target) === 1) return 'state';
     const operands = this.all.flatMap(operandNodes);
     if (offsetsUsed(name, this.counting.counter, operands).some((offset) => offset < 0)) return 'shifted';
-    const isOwnValue = (node: Node): boolean =>
-      node.kind === 'name' && node.name === name && !node.mark && node.subscripts.length === (index ? 1 : 0);
-    if (
-      target.offset === undefined &&
-      operandNodes(statement).some((node) => statement.kind === 'assign' && allNodes(node).some(isOwnValue))
-    )
-      return 'in place';
+    const hasOwnValue = (node: Node): boolean =>
+      (node.kind === 'name' && node.name === name && !node.mark && node.subscripts.length === (index ? 1 : 0)) ||
+      // The v of `v = argmin_v ...` is bound.
+      (!(node.kind === 'reduce' && node.binder.variable.name === name) && childNodes(node).some(hasOwnValue));
+    if (target.offset === undefined && statement.kind === 'assign' && hasOwnValue(statement.value)) return 'in place';
     if (hasInitialValue)
       fail(
         target.node.span,
@@ -484,7 +545,8 @@ class RuleChecker {
     this.inference.use(assigned, node.span);
     this.inference.determine(assigned, assigned.type, axes);
     const result = value ?? checkValue(inner);
-    this.expectAssignable(assigned, result);
+    // A number can be the initial value of all entries.
+    if (target.start === undefined || !isScalar(result)) this.expectAssignable(assigned, result);
     const indices = target.index ? [expectScalar(inner.check(target.index))] : [];
     const left: Reference = reference(assigned, [...indices, this.timeOf(target, assigned)], node.span);
     return { kind: 'assign', target: left, value: widen(result, assigned.type), each };

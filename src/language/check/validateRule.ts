@@ -1,6 +1,7 @@
 /** Rejects update rules that are well typed but cannot run as written: a value is used before it exists, or is 0 forever. */
 
 import { COUNTER } from '../ir/build.js';
+import { GenericValues } from '../ir/genericValues.js';
 import type { Expr, Reference, Statement, UpdateRule, Variable } from '../ir/nodes.js';
 import { explicitStep, objectiveTerms } from '../ir/rewrites.js';
 import {
@@ -22,7 +23,6 @@ import {
   timeOf,
 } from '../ir/traverse.js';
 import { adding, fail, spanText } from '../syntax/source.js';
-import { GenericValues } from './positions.js';
 
 /** @throws {@link FormulaError} at the first such use. */
 export function validateRule(rule: UpdateRule): void {
@@ -131,7 +131,12 @@ function validateUse(use: Reference, assigned: ReadonlySet<Variable>): void {
   if (variable.role !== 'state' && variable.role !== 'local') return;
   const offset = offsetFrom(timeOf(use)!, COUNTER);
   const newest = Number(variable.role === 'state');
-  if (offset !== undefined && offset > newest) fail(span, `"${spanText(span)}" belongs to a later iteration`);
+  if (offset !== undefined && offset > newest)
+    fail(
+      span,
+      `"${spanText(span)}" belongs to a later iteration`,
+      'Shift its index, as in u_k - u_{k-1} for u_{k+1} - u_k.',
+    );
   if (offset === newest && !assigned.has(variable))
     fail(
       span,

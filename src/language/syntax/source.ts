@@ -31,6 +31,12 @@ export const spanning = (first: Span, last: Span): Span =>
 /** Returns the characters between two spans of one source. */
 export const between = (first: Span, last: Span): Span => ({ source: first.source, from: first.to, to: last.from });
 
+/** Tests whether two spans are on the same line of a method, or in the same entry of a list. */
+export function isSameLine(a: Span, b: Span): boolean {
+  const gap = a.source.text.slice(Math.min(a.to, b.to), Math.max(a.from, b.from));
+  return a.source.text === b.source.text && !/[;\n]|\\\\/.test(gap.replaceAll('\\;', ''));
+}
+
 /** Returns the span of a whole source. */
 export const wholeSpan = (source: Source): Span => ({ source, from: 0, to: source.text.length });
 

@@ -49,7 +49,9 @@ export function parseReading(text: string): ReadingFields {
   const roles = splitItems(take(PHRASES.notation)).map((item) => item.split(' '));
   for (const role of roles) if (role.length !== 2) reject(role.join(' '), 'a role and its symbol');
   const notation: ReadingFields['notation'] = { ...counting, ...recordOfEntries(roles as [string, string][]) };
-  while (lines.length > 1 && EXPLANATION.test(lines.at(-1)!)) lines.pop();
+  let explanations = '';
+  while (lines.length > 1 && EXPLANATION.test(lines.at(-1)!)) explanations += lines.pop();
+  const space = explanations.includes(' d is the ') ? ['f: ℝ^d -> ℝ'] : [];
   const claims = lines.map((line) => {
     const [claim, ...lists] = line.split(PHRASES.ofClaim);
     const assumes = lists.join(', ');
@@ -65,6 +67,7 @@ export function parseReading(text: string): ReadingFields {
       [...hypotheses.filter((item) => !provided.includes(item)), ...vectorsOf(points, claims)],
       definitions,
       notation.horizon ?? 'T',
+      space,
       method,
     ),
     ...(isSingle ? claims[0] : { claims: Object.fromEntries(claims.map((claim, i) => [`claim${i + 1}`, claim])) }),
@@ -147,6 +150,7 @@ function hypothesisFields(
   items: readonly string[],
   definitions: readonly string[],
   horizon: string,
+  space: readonly string[],
   method = '',
 ): ReadingFields {
   // The assumptions come first, then the ranges, and then the other conditions.
@@ -180,7 +184,7 @@ function hypothesisFields(
   return {
     assumes,
     parameters: parametersOf(ranges.slice(0, declared)),
-    where: [...numerical.slice(declared).map(asFormula), ...definitions],
+    where: [...numerical.slice(declared).map(asFormula), ...space, ...definitions],
   };
 }
 

@@ -3,7 +3,7 @@
 import { ownValue } from '../../common/suggestions.js';
 import { type CheckedClaim, checkClaim } from '../../language/check/claim.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
-import { apply, COUNTER, HORIZON, oracle, POINT, SCALAR } from '../../language/ir/build.js';
+import { apply, COUNTER, DIMENSION, HORIZON, oracle, POINT, SCALAR } from '../../language/ir/build.js';
 import { expand } from '../../language/ir/expand.js';
 import { directLimit, usesSymbol } from '../../language/ir/inequalities.js';
 import type { Expr, UpdateRule, Variable } from '../../language/ir/nodes.js';
@@ -15,6 +15,7 @@ import {
   constantIndex,
   contains,
   isQuery,
+  isVariable,
   mapExpressions,
   mentions,
   rewrite,
@@ -123,10 +124,15 @@ function restrictedTexts({ run, numbers: { statement } }: CheckedTheorem): strin
   const isRestricted = (symbol: string): boolean =>
     !statement.symbols.has(symbol) &&
     statement.hypotheses.some(({ original, restricts }) => !restricts && usesSymbol(original, symbol));
-  const symbols = ['D', 'Delta', 'kappa', 'd'].filter(
+  const symbols = ['D', 'Delta', 'kappa'].filter(
     (symbol) => run && !run.spec.constants.includes(symbol) && !(symbol in run.spec.where),
   );
-  return symbols.filter(isRestricted).map((symbol) => `${symbol} is the ${standardSymbol(symbol, {})!.description}`);
+  const limitsDimension = statement.hypotheses.some(({ original }) =>
+    original.args.some((side) => isVariable(side, DIMENSION)),
+  );
+  return [...symbols.filter(isRestricted), ...(limitsDimension ? ['d'] : [])].map(
+    (symbol) => `${symbol} is the ${standardSymbol(symbol, {})!.description}`,
+  );
 }
 
 /** Says what the conditional expectations are conditional on. */

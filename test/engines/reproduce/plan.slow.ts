@@ -77,7 +77,10 @@ const ISOLATED = ['x_i+ = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i x_i+'];
 const BROKEN: [string, string[]][] = [
   ['variance-reduction/spider', ['i ~ 1..n', 'x+ = x - eta*∇f_i(x)']],
   ['sharpness/sam-unnormalized-nonconvex', ['x+ = x - eta*∇f(x + rho*∇f(x)) if k < 60 else x']],
-  ['distributed/scaffold-nonconvex', ['y_i = x', 'H times: y_i = y_i - eta*∇f_i(y_i; ξ_i)', 'x+ = mean_i y_i']],
+  [
+    'distributed/scaffold-nonconvex',
+    ['y_i = x', 'H times: ξ_i ~ D, y_i = y_i - eta*∇f_i(y_i; ξ_i)', 'x+ = mean_i y_i'],
+  ],
   ['decentralized/d-psgd', ISOLATED],
   ['distributed/local-sgd-heterogeneous-nonconvex', ISOLATED],
 ];

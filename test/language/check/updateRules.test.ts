@@ -77,7 +77,7 @@ describe('an update rule', () => {
     [`i = 1, 2, ...; ${STEP}`, 'the range of an index needs an end'],
     [`f(x_k); ${STEP}`, 'this line is neither an assignment nor a condition on chosen vectors'],
     [`M_k = L*I; ${STEP}`, 'M can only be a number or a vector'],
-    [`y_0 = x_1; y_{k+1} = y_k - ∇f(y_k); ${STEP}`, '"x_1" does not exist before the first iteration'],
+    [`y_0 = x_1; y_{k+1} = y_k - ∇f(y_k); ${STEP}`, 'the initial value or the result of the first iteration'],
     ['x_{k+1} = x_{k+2} - ∇f(x_k)', '"x_{k+2}" belongs to a later iteration'],
     ['x+ = x + ∇f(x+)', '"x+" is used before it is computed'],
     ['x+ = x - ∇f(x+/2)', '"x+" is used before it is computed'],

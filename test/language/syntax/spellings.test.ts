@@ -47,11 +47,12 @@ describe('a symbol', () => {
   it.each(LETTERS_BY_COMMAND)('can be declared as %s, used as %s, and limited as \\%s', (name, letter, command) => {
     const text = { assumes: ['smooth(L)'], method: `x+ = x - ${letter}*∇f(x)`, claim: 'f(x_k) <= f(x_0)' };
     const declared = stated({ ...text, parameters: { [name]: '(0, 1/L]' } });
-    const limited = stated({ ...text, where: [`0 < \\${command} \\le 1/L`] });
+    const limited = () => stated({ ...text, where: [`0 < \\${command} \\le 1/L`] });
     const range = `assuming smooth(L), ${name} in (0, 1/L]`;
     expect(declared.theorem.reading()[1]).toBe(range);
-    // A limit on Delta restricts the initial gap.
-    expect(limited.theorem.reading()[1]).toContain(name === 'Delta' ? 'Delta > 0, Delta <= 1/L' : range);
+    // A limit on Delta could also restrict the initial gap.
+    if (name === 'Delta') expect(limited).toThrow('whether Delta is a parameter');
+    else expect(limited().theorem.reading()[1]).toContain(range);
   });
 
   it('is refused if the word epsilon stands beside ε, which is eps', () => {

@@ -39,6 +39,8 @@ function restated(theorem: Theorem, definitions?: Record<string, string>, values
   return stated({
     ...fields,
     strict: false,
+    // Only the former claims may have shown what T is.
+    notation: { ...fields.notation, horizon: notation!.horizon },
     parameters: { ...values, ...fields.parameters },
     assumes: [
       ...new Set([
@@ -100,7 +102,7 @@ function compare(theorem: Theorem): [number[], number[]] | undefined {
 
 /** What only an update rule can have. */
 const ONLY_IN_RULES = [
-  /a single random entry|cannot be on the left side of a definition/,
+  /a single chosen entry|cannot be on the left side of a definition/,
   /argmin.* cannot be evaluated/,
   /a function for each iteration/,
   /separate proximal steps/,

@@ -124,7 +124,7 @@ describe('a recursion of numbers', () => {
     [[HALVES], 'a needs an initial value'],
     [[`${HALVES}, ∀ k >= m`, 'a_k >= 0', 'm ∈ ℕ'], 'only these terms'],
     [[HALVES, 'a_k >= 0, ∀ k >= 3'], 'only these terms'],
-    [[`${HALVES}, ∀ k >= 3`, 'a_0 = 1'], 'does not say what follows'],
+    [[`${HALVES}, ∀ k >= 3`, 'a_0 = 1'], 'leaves out a_{k+1} for the index 1'],
     [[HALVES, 'a_k >= 0', 'a_5 >= 1'], 'a limit on a_5 is not supported'],
     [[HALVES, 'a_j >= 0', 'a_0 > 0'], 'only some terms'],
   ])('is refused: %s', (where, message) => {

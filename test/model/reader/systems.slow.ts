@@ -261,7 +261,7 @@ it.each<[string, Partial<TestText>]>([
   ['leaves out a_i for the index 1', { where: ['a_i = 1/i, i = 2..4'], claim: 'a_1 <= 1' }],
   ['both the index of an equation and a number', { where: ['0 <= j <= 5'] }],
   ['these conditions on u', { where: ['u_k ∈ ℝ^d', '|u_k| < 1'], claim: '|u_k| <= 1' }],
-  ['a single random entry', { assumes: SUM, method: `${INNER}; i ~ 1..n; t_{i,0} = 0; t_{i,k+1} = ∇f_i(x_k)` }],
+  ['a single chosen entry', { assumes: SUM, method: `${INNER}; i ~ 1..n; t_{i,0} = 0; t_{i,k+1} = ∇f_i(x_k)` }],
 ])('says "%s"', (message, text) => {
   expect(() => stated({ ...BASE, ...text })).toThrow(BoundlabError);
   expect(() => stated({ ...BASE, ...text })).toThrow(message);

@@ -38,7 +38,7 @@ it.each(['xi ~ 1..n', 'xi ~ D'])('reads %s as a sample of the training set', (li
 
 it.each([
   ['xi ~ 1..2', /all components/],
-  ['xi in 1..2', /all components/],
+  ['xi in 1..2', /has no range/],
   ['xi ~ 1..k', /all components/],
   ['xi ~ 1..m', /all components/],
   ['xi ~ 2..n', /numbered from 1/],

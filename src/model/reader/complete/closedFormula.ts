@@ -6,7 +6,7 @@
 
 import { FILTRATIONS } from '../../../language/check/claim.js';
 import { isOptimalValue, splitIndexSuffix } from '../../../language/check/references.js';
-import { GRADIENT_NAMES, sampleNode } from '../../../language/check/shorthands.js';
+import { GRADIENT_NAMES, sampleNode } from '../../../language/check/samples.js';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import { isScalarFunction } from '../../../language/ir/functions.js';
 import {

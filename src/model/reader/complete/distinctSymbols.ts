@@ -4,13 +4,14 @@
  */
 
 import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import { GRADIENT_NAMES } from '../../../language/check/shorthands.js';
-import { flattened, targetNodes } from '../../../language/check/targets.js';
-import { childNodes } from '../../../language/syntax/ast.js';
+import { GRADIENT_NAMES } from '../../../language/check/samples.js';
+import { flattened, nodesOfStatement, offsetOf, scriptsOf, targetNodes } from '../../../language/check/targets.js';
+import { bareName, childNodes, type NameNode } from '../../../language/syntax/ast.js';
 import type { Token } from '../../../language/syntax/lexer.js';
 import type { Source } from '../../../language/syntax/source.js';
 import { parseStatements } from '../../../language/syntax/statements.js';
 import { tokenize } from '../../../language/syntax/tokenStream.js';
+import { namesIn, nodesIn } from '../system/trees.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { headOf, isEquation, isExpectation, parseRelations } from './relations.js';
 
@@ -119,7 +120,8 @@ export function distinguishSymbols(
     const bold = named(name).filter(({ token }) => token.isBold === true);
     const plain = named(name).filter(({ token }) => token.isBold === undefined);
     const areAssigned = [bold, plain].every((some) => some.some((use) => use.isTarget && inDefinitions.includes(use)));
-    return name !== 'E' && bold.length > 0 && (areAssigned || plain.some(({ isBare }) => isBare));
+    const isUsed = plain.some((use) => !inDefinitions.includes(use) || !(use.isTarget || use.isCompared));
+    return name !== 'E' && bold.length > 0 && isUsed && (areAssigned || plain.some(({ isBare }) => isBare));
   };
   const constants = new Set(
     inDefinitions.flatMap(({ token, isBare, isCalled, defines }) => {
@@ -147,6 +149,8 @@ export function distinguishSymbols(
     if (isSequence && !own.some(({ isWholeSide }) => isWholeSide) && !ofMethod.some(({ isBare }) => isBare))
       constants.add(text);
   }
+  // In `η_t <= η`, the limit is a constant.
+  for (const name of limitsOfOwnSequences(method, where)) constants.add(name);
   const standard = GRADIENT_NAMES.find((name) => named(name).length === 0);
   const newName = ({ token: { text, isBold }, isBare, isCalled }: Use): string | undefined => {
     if (text === gradient && (!isBare || isCalled)) return standard;
@@ -160,6 +164,29 @@ export function distinguishSymbols(
     }
     return symbols.size > 0 ? { ...source, symbols } : source;
   };
+}
+
+/** Returns the letters that an inequality has with and without the counter, if they are arbitrary sequences of the method. */
+function limitsOfOwnSequences(method: readonly Source[], where: readonly Source[]): string[] {
+  const lines = flattened(method.flatMap(parseStatements));
+  const relations = lines.length > 0 ? where.flatMap(parseRelations) : [];
+  const targets = lines.flatMap(targetNodes);
+  const indices = targets
+    .flatMap((target) => scriptsOf(target)?.scripts ?? [])
+    .map((script) => offsetOf(script)?.symbol);
+  const isTerm = ({ subscripts }: NameNode): boolean =>
+    subscripts.length === 1 && [...indices, DEFAULT_NOTATION.counter].includes(offsetOf(subscripts[0])?.symbol ?? '');
+  const defined = [...targets, ...namesIn(relations.filter(isEquation).map(({ left }) => left)).filter(isTerm)].map(
+    headOf,
+  );
+  const bare = namesIn(lines.flatMap(nodesOfStatement)).map(bareName);
+  return relations
+    .filter(({ kind }) => kind === 'inequality')
+    .flatMap((relation) => {
+      const uses = nodesIn([relation]).filter((node) => node.kind === 'name');
+      const letters = uses.filter(isTerm).map(({ name }) => name);
+      return letters.filter((name) => uses.map(bareName).includes(name) && ![...defined, ...bare].includes(name));
+    });
 }
 
 /** Returns the v of the hypothesis `E[v_t | x_t] = ∇f(x_t)`, or the G of `E[G(x, ξ)] = ∇f(x)`, if no line defines it. */

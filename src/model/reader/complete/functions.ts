@@ -1,8 +1,8 @@
 /** Reads the definitions that say what the objective is made of: `F = f + h`, `f = 1/n Σ f_i`, `F(x) = E[f(x, ξ)]` and `f ∈ F_L`. */
 
 import { ownValue } from '../../../common/suggestions.js';
-import { GenericValues } from '../../../language/check/positions.js';
 import { offsetOf } from '../../../language/check/targets.js';
+import { GenericValues } from '../../../language/ir/genericValues.js';
 import { allNodes, bareName, childNodes, type Node, ungrouped } from '../../../language/syntax/ast.js';
 import { fail, type Span } from '../../../language/syntax/source.js';
 import type { Property } from './assumptions.js';

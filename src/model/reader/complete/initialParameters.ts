@@ -47,7 +47,8 @@ export const limitsTerm = (relation: Relation, term: Term): boolean =>
 
 /** @param nodes - All nodes of the theorem. */
 export const initialParameter = (term: Term, nodes: readonly Node[]): InitialParameter => ({
-  ...term,
+  name: term.name,
+  index: term.index,
   parameter: unusedName([`${term.name}Initial`], nodes),
 });
 

@@ -1,6 +1,6 @@
 /** Keeps a quantifier such as `∀ k >= 3` with the formulas in the same entry of `where`. */
 
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
+import { offsetOf, offsetsUsed, scriptsOf } from '../../../language/check/targets.js';
 import type { Notation } from '../../../language/ir/nodes.js';
 import { allNodes, type Binder, bareName, type Node, nameNode } from '../../../language/syntax/ast.js';
 import { fail } from '../../../language/syntax/source.js';
@@ -33,9 +33,7 @@ export class Quantifiers {
     const definitions = formulas.filter((other) => this.equations.absorbs(other));
     const hasConditions = definitions.length < formulas.length;
     if (!this.setting.notation) return hasConditions;
-    // The `t >= 3` of `η_t = 1/L, t >= 3` restricts the claim.
-    const isQuantifier = relation.isQuantifier || relation.kind === 'member' || isOwnIndex || hasConditions;
-    if (formulas.length === 0 || !isQuantifier) return false;
+    if (formulas.length === 0) return false;
     const partial = definitions.filter((definition) => !this.definesAllTerms(definition, relation, index));
     const neededBy = (symbols: ReadonlySet<string>): string | undefined =>
       partial.map(({ left }) => headOf(left)!).find((name) => this.equations.isNeededBy(symbols, name));
@@ -44,11 +42,44 @@ export class Quantifiers {
       fail(
         relation.span,
         `the method needs ${name} in every iteration, but this defines only some of its terms`,
-        'Define the other terms too. To restrict the claim instead, put this condition after the claim.',
+        'Define the first terms too, or use cases, as in "a_k = 1 if k < 5 else 2". To restrict the claim instead, put this condition after the claim.',
       );
     for (const definition of partial) this.expectDefinedTerms(definition, limitsOf(relation, index)?.lower);
     // A claim that uses the sequence is about the iterations in which it is defined.
-    return isOwnIndex || !neededBy(this.setting.usedByClaims);
+    return (
+      isOwnIndex ||
+      !neededBy(this.setting.usedByClaims) ||
+      partial.every((definition) => this.isUsedWithinRange(definition, relation))
+    );
+  }
+
+  /**
+   * Tests for a claim that has only V_{k+1}, next to `V_k = ..., k >= 1`. That range leaves out none of its iterations.
+   *
+   * @throws {@link FormulaError} if it leaves out some, which are not those of the range.
+   */
+  private isUsedWithinRange(definition: Relation, range: Relation): boolean {
+    const { counter, first } = this.setting.notation!;
+    const name = headOf(definition.left)!;
+    const formulas = [
+      ...this.setting.claims,
+      ...this.relations.filter((other) => other !== definition).flatMap(sidesOf),
+    ];
+    const ahead = Math.min(...offsetsUsed(name, counter, formulas)) - offsetsUsed(name, counter, [definition.left])[0];
+    if (!(ahead > 0 && ahead < Infinity)) return false;
+    const { lower, upper } = limitsOf(range, counter) ?? {};
+    if (lower && !upper && firstIndex(lower) - ahead <= first) return true;
+    return fail(
+      range.span,
+      `the claim uses ${name} in other iterations than this range has`,
+      'Define all its terms, and put the range after the claim.',
+    );
+  }
+
+  /** 1 if a claim has x_{T+1}, and so needs the iteration T. */
+  private get beyondHorizon(): number {
+    const { claims, variables, notation } = this.setting;
+    return Math.max(0, ...[...variables].flatMap((name) => offsetsUsed(name, notation!.horizon, claims)));
   }
 
   /** Returns the conditions on k under which a condition is assumed, or undefined if it is not about all iterations. */
@@ -64,7 +95,7 @@ export class Quantifiers {
       const { lower, upper } = limits;
       const k = nameNode(counter, quantifier.span);
       const isFromStart = !lower || firstIndex(lower) <= this.setting.notation!.first;
-      const isToEnd = !upper || reachesEnd(this.setting.notation!, upper, Number(isInClaim));
+      const isToEnd = !upper || reachesEnd(this.setting.notation!, upper, Number(isInClaim) + this.beyondHorizon);
       return [
         ...(isFromStart ? [] : [comparison(lower.isStrict ? '>' : '>=', k, lower.value, k.span)]),
         ...(isToEnd ? [] : [comparison(upper.isStrict ? '<' : '<=', k, upper.value, k.span)]),
@@ -177,7 +208,9 @@ export class Quantifiers {
     let firstMissing = this.setting.notation!.first + Math.max(0, offset);
     while (singleTerms.includes(firstMissing)) firstMissing++;
     const isFromStart = !limits.lower || firstIndex(limits.lower) + offset <= firstMissing;
-    return isFromStart && (!limits.upper || reachesEnd(this.setting.notation!, limits.upper, -offset));
+    return (
+      isFromStart && (!limits.upper || reachesEnd(this.setting.notation!, limits.upper, this.beyondHorizon - offset))
+    );
   }
 
   /** `a <= ε, ∀ ε > 0` may mean a <= 0, or may introduce ε for the whole theorem. */

@@ -3,6 +3,7 @@
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import {
   allNodes,
+  bareName,
   type Comparison,
   type DistributionNode,
   type Node,
@@ -55,6 +56,17 @@ export function isSpecialValue(
   const rules = ofSequence.filter((relation) => indexOf(relation.left)?.symbol === counter);
   const uses = (node: Node): boolean => structureOf(node) === structureOf(left);
   return rules.length > 0 && !rules.some((rule) => rule.kind === 'equation' && allNodes(rule.right).some(uses));
+}
+
+/** Next to `κ = L/μ`, the equation `κ = 10` is the condition L/μ = 10. */
+export function withValuesAsConditions(relations: readonly Relation[]): Relation[] {
+  const equations = relations.filter((relation) => relation.kind === 'equation');
+  const isFormula = (node: Node): boolean => allNodes(node).some(({ kind }) => kind === 'name');
+  return relations.map((relation) => {
+    const name = relation.kind === 'equation' && !isFormula(relation.right) && bareName(relation.left);
+    const definition = name && equations.find(({ left, right }) => bareName(left) === name && isFormula(right));
+    return definition ? { ...relation, left: definition.right } : relation;
+  });
 }
 
 export const NUMBER_SETS: readonly string[] = ['Reals', 'NonNegativeReals', 'PositiveReals', 'Naturals'];

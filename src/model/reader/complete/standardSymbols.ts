@@ -1,7 +1,10 @@
 /** Gives L, mu, G and beta their usual meaning in a theorem that is given on a command line or in a form. */
 
+import { splitIndexSuffix } from '../../../language/check/references.js';
+import { bareName } from '../../../language/syntax/ast.js';
 import { requirement } from '../../problems/assumption.js';
 import type { Default } from '../defaults.js';
+import { subjectsOf } from '../system/indices.js';
 import { namedSystemOf } from '../system/namedSystem.js';
 import { systemFeatureOf } from '../system/text.js';
 import type { AssumptionText, Rules, TheoremSpec } from '../theoremSpec.js';
@@ -46,8 +49,9 @@ export function withStandardSymbols({ standardSymbols, ...given }: TheoremSpec<R
   const assumptions = Object.keys(CONSTANTS).flatMap((name) =>
     restricted.includes(name) || (used.includes(name) && !isInUse(name)) ? CONSTANTS[name] : [],
   );
+  const isTerm = (name: string): boolean => sorted.parsed.variables.has(splitIndexSuffix(name)?.base ?? name);
   const momenta = symbols.filter(
-    (name) => spec.method && MOMENTUM.includes(name) && !steps.includes(name) && !isInUse(name),
+    (name) => spec.method && MOMENTUM.includes(name) && !isTerm(name) && !steps.includes(name) && !isInUse(name),
   );
   const texts = [...assumptions, ...momenta.map((name) => `${name} in [0, 1)`)];
   return {
@@ -74,10 +78,18 @@ function limitedConstants(sorted: SortedTheorem): string[] {
     .filter((name) => isDefined(sorted, name) && !stated.includes(requirement(CONSTANTS[name]).property));
 }
 
-/** Tests for an abbreviation such as `mu = L/100`, and for a parameter of the method. */
+/** Tests for an abbreviation such as `mu = L/100`, and for a parameter of the method or its limit. */
 function mayBeOwnSymbol(sorted: SortedTheorem, name: string): boolean {
   const ofMethod = new Set(sorted.rule?.parameters.map((parameter) => parameter.name));
-  const isParameter = ALSO_PARAMETERS.includes(name) && sorted.equations.isNeededBy(ofMethod, name);
+  const compared = relationsOf(sorted)
+    .map(subjectsOf)
+    .filter((sides) => sides.map(bareName).includes(name))
+    .flat();
+  const symbols = [name, ...compared.flatMap((side) => sorted.equations.parameterOf(side)?.name ?? [])].filter(
+    (symbol) => symbol === name || !Object.hasOwn(CONSTANTS, symbol),
+  );
+  const isParameter =
+    ALSO_PARAMETERS.includes(name) && symbols.some((symbol) => sorted.equations.isNeededBy(ofMethod, symbol));
   return isParameter || relationsOf(sorted).some((relation) => abbreviates(relation, name));
 }
 

@@ -30,7 +30,7 @@ import {
 } from './initialParameters.js';
 import { meanOfCopies } from './meanOfCopies.js';
 import { namePlaceholders } from './placeholders.js';
-import { isEquation, type Relation, relationsIn, sidesOf, statementOf } from './relations.js';
+import { isEquation, type Relation, relationsIn, sidesOf, statementOf, withValuesAsConditions } from './relations.js';
 import { excerpt } from './scalars.js';
 
 /** An update rule, with all nodes of its right sides. */
@@ -142,7 +142,7 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
   return {
     lines: withCalledFunctions(withLines(names.map(arbitraryStart), { ...rule, statements }), listed.flat()),
     parameters,
-    listed: listed.flatMap(resolveEntry),
+    listed: withValuesAsConditions(listed.flatMap(resolveEntry)),
     definitions,
     claims: claimSpecsOf(spec).map(([name, claim], i) => ({
       name,

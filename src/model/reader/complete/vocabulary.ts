@@ -1,12 +1,7 @@
 /** Decides what the names in an assumption stand for, from the method and the other hypotheses of the theorem. */
 
-import {
-  type ExplicitRule,
-  explicitRule,
-  GRADIENT_NAMES,
-  SAMPLE_ORACLE,
-  sequenceKey,
-} from '../../../language/check/shorthands.js';
+import { GRADIENT_NAMES, SAMPLE_ORACLE, sequenceKey } from '../../../language/check/samples.js';
+import { type ExplicitRule, explicitRule } from '../../../language/check/shorthands.js';
 import { flattened, operandNodes, scriptsOf, targetNodes } from '../../../language/check/targets.js';
 import { sampledComponent } from '../../../language/ir/build.js';
 import {

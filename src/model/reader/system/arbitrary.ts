@@ -1,6 +1,6 @@
 /** Reads the values that a theorem only limits, such as delays `0 <= τ_k <= τ` and points `u_t ∈ X`. A claim is about all of them. */
 
-import { GRADIENT_NAMES } from '../../../language/check/shorthands.js';
+import { GRADIENT_NAMES } from '../../../language/check/samples.js';
 import { offsetOf } from '../../../language/check/targets.js';
 import {
   bareName,
@@ -12,13 +12,13 @@ import {
   structureOf,
 } from '../../../language/syntax/ast.js';
 import { isFreeIn } from '../../../language/syntax/extent.js';
-import { fail, type Span, spanText } from '../../../language/syntax/source.js';
+import { fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.js';
 import { FEASIBLE_SETS } from '../complete/domains.js';
 import { isInReals } from '../complete/initialParameters.js';
 import { comparison, headOf, NUMBER_SETS, numeral, sidesOf } from '../complete/relations.js';
 import { DIMENSION_NAME } from './check.js';
 import { subjectsOf } from './indices.js';
-import { isSameLine, type Loop } from './ranges.js';
+import type { Loop } from './ranges.js';
 import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
 import { callNode, indexNode } from './trees.js';
 
@@ -148,7 +148,7 @@ function expectNoOwnRange({ entry, term }: TermLimit, text: SystemText, loop: Lo
     subjectsOf(other).every((side) => side.kind !== 'name' || side.subscripts.length === 0) &&
     sidesOf(other).some((side) => symbols.some((symbol) => isFreeIn(symbol, side)));
   const restriction = [...ranges, ...text.entries.filter((other) => !text.isLine(other))].find(
-    (other) => isSameLine(other, entry) && (other.isQuantifier || isOfIndex(other)),
+    (other) => isSameLine(other.span, entry.span) && (other.isQuantifier || isOfIndex(other)),
   );
   if (restriction) rejectSomeTerms(term, restriction.span, 'State it for all of them, without a range.');
 }

@@ -27,6 +27,8 @@ export interface SystemSpec {
   /** The first value of the counter, and the index of the initial point. */
   readonly first: number;
   readonly start: number;
+  /** 1 if iteration k computes terms with the index k + 1, and otherwise 0. */
+  readonly step: number;
   readonly definitions: readonly ParsedDefinition[];
   /** The names that the lines of the method define. */
   readonly variables: readonly string[];

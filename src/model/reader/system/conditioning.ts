@@ -4,7 +4,7 @@
  */
 
 import { FILTRATIONS } from '../../../language/check/claim.js';
-import { SAMPLE_ORACLE } from '../../../language/check/shorthands.js';
+import { SAMPLE_ORACLE } from '../../../language/check/samples.js';
 import { offsetOf } from '../../../language/check/targets.js';
 import { distributionNamed, signatureOf } from '../../../language/ir/distributions.js';
 import {

@@ -43,17 +43,19 @@ function firstValid(expr: Expr, index: Variable, from: number, active: ReadonlyS
       return [above(constantIndex(expr.args[0]) ?? -Infinity, expr.args[1])];
     if (expr.op !== 'variable' || !expr.variable.equations || active.has(expr.variable)) return [];
     const { axes, equations } = expr.variable;
-    const { pattern, value } = equations.at(-1)!;
-    return pattern.map((bound, axis) => {
-      const offset = typeof bound === 'number' ? undefined : offsetFrom(expr.args[axis], index);
-      if (typeof bound === 'number' || offset === undefined) return -Infinity;
-      const hasStart = equations.some((equation) => typeof equation.pattern[axis] === 'number');
-      const ofRule = hasStart
-        ? -Infinity
-        : firstValid(value, bound.index, from + offset - bound.offset, new Set([...active, expr.variable])) +
-          bound.offset;
-      return above(Math.max(axes[axis].first ?? -Infinity, ofRule), expr.args[axis]);
-    });
+    // The line that starts an inner loop also applies in every iteration.
+    return equations.flatMap(({ pattern, value }) =>
+      pattern.map((bound, axis) => {
+        const offset = typeof bound === 'number' ? undefined : offsetFrom(expr.args[axis], index);
+        if (typeof bound === 'number' || offset === undefined) return -Infinity;
+        const hasStart = equations.some((equation) => typeof equation.pattern[axis] === 'number');
+        const ofRule = hasStart
+          ? -Infinity
+          : firstValid(value, bound.index, from + offset - bound.offset, new Set([...active, expr.variable])) +
+            bound.offset;
+        return above(Math.max(axes[axis].first ?? -Infinity, ofRule), expr.args[axis]);
+      }),
+    );
   };
   // A conditional may treat the first iterations separately.
   const args = expr.op === 'if' ? expr.args.slice(0, 1) : expr.args;

@@ -3,7 +3,7 @@
  * parameter, whose hypothesis is its range.
  */
 
-import { SAMPLE_ORACLE } from '../../../language/check/shorthands.js';
+import { SAMPLE_ORACLE } from '../../../language/check/samples.js';
 import { allNodes, bareName, childNodes, type Node, nameNode, structureOf } from '../../../language/syntax/ast.js';
 import { fail } from '../../../language/syntax/source.js';
 import { isExpectation, numeral, sidesOf } from '../complete/relations.js';

@@ -39,7 +39,11 @@ export function dropSampleSpaces(text: SystemText, counter: string): void {
     (entry.isOfMethod === true && bareName(entry.left) !== undefined);
   text.remove(
     text.entries.filter(
-      (entry) => samples.includes(targetOf(entry)?.name) && hasUnknownSource(entry, text) && isFresh(entry),
+      (entry) =>
+        samples.includes(targetOf(entry)?.name) &&
+        hasUnknownSource(entry, text) &&
+        isFresh(entry) &&
+        (entry.kind === 'draw' || !entry.isOfMethod),
     ),
   );
 }

@@ -40,7 +40,7 @@ export function findHistory(
   parts: readonly Expr[],
   innerMean?: Expr,
 ): SystemHistory {
-  const step = spec.start - spec.first + 1;
+  const { step } = spec;
   const ofMethod = [...timeAxes].filter(([{ name }]) => spec.variables.includes(name));
   const outer = ofMethod.flatMap(([defined, axis]) => {
     if (innerAxisOf(defined, axis) >= 0) return [];

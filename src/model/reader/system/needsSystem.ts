@@ -5,16 +5,19 @@
 
 import { ownValue } from '../../../common/suggestions.js';
 import { INVERSE, isMatrixFunctionName } from '../../../language/check/calls.js';
-import { GRADIENT_NAMES } from '../../../language/check/shorthands.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
+import { GRADIENT_NAMES } from '../../../language/check/samples.js';
+import { Start } from '../../../language/check/start.js';
+import { nodesOfStatement, offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import { allNodes, bareName, COIN, childNodes, type Node, ungrouped } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
+import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
 import { type Span, spanText } from '../../../language/syntax/source.js';
+import { parseStatements } from '../../../language/syntax/statements.js';
 import { assumptions as library } from '../../library/assumptions/index.generated.js';
 import type { Property } from '../complete/assumptions.js';
 import { splitAssumptions } from '../complete/parse.js';
-import { headOf, isEquation, type Relation, sidesOf } from '../complete/relations.js';
-import { sourcesOf } from '../complete/trees.js';
+import { headOf, isEquation, type Relation, sidesOf, statementOf } from '../complete/relations.js';
+import { claimNodes, formulaSources, sourcesOf } from '../complete/trees.js';
 import type { FieldName } from '../subject.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { isListedFamily, nodesIn, steppedSymbols } from './trees.js';
@@ -54,13 +57,23 @@ export function findSystemFeature(
     bareName(left.callee) === 'f' &&
     !hasOracle(left, [...method, ...where]);
   if (spec.parameters?.x0 !== undefined || where.some(isOwnFunction)) return undefined;
+  const sources = formulaSources(spec, at);
+  const start = new Start({
+    counter: steppedSymbols(lines)[0] ?? DEFAULT_NOTATION.counter,
+    ...spec.notation,
+    method: sources.method.flatMap(parseStatements),
+    definitions: where.filter(isEquation).map(statementOf),
+    claims: sources.claims.map(parseClaim).flatMap(claimNodes),
+    hypotheses: where.flatMap(sidesOf),
+  });
   return (
-    quoted('an initial value in another iteration', findOtherStart(lines)) ??
     quoted('a distribution or a set with parameters', findOtherDraw(method, where)) ??
     quoted('arbitrary values with indices', findArbitraryFamily(method, where)) ??
     quoted('a computed iteration', findComputedIteration(lines)) ??
     quoted('only copies or coordinates of an iterate', findOnlyFamily(lines)) ??
-    quoted('a matrix', findMatrix(method, where, assumesNetwork(spec, at)))
+    quoted('a matrix', findMatrix(method, where, assumesNetwork(spec, at))) ??
+    quoted('an initial value in another iteration', start.findOtherStart()) ??
+    quoted('a sample in an initial value', findInitialSample(start))
   );
 }
 
@@ -95,25 +108,11 @@ function findSeveralIndices(lines: readonly Relation[]): Located | undefined {
   )?.left;
 }
 
-/** Returns the index of `x_0` or `x^0`. */
-function numberedAt(node: Node): number | undefined {
-  const [script, another] = scriptsOf(node)?.scripts.map(offsetOf) ?? [];
-  return script && !another && !script.symbol ? script.offset : undefined;
-}
-
-/** Looks for λ_0 beside y_1, and for a first step that has its own formula. */
-function findOtherStart(lines: readonly Relation[]): Located | undefined {
-  const stepsAhead = (name?: string): boolean =>
-    lines.some(({ left }) => {
-      const [script, another] = scriptsOf(left)?.scripts.map(offsetOf) ?? [];
-      return headOf(left) === name && !another && script?.symbol !== undefined && script.offset === 1;
-    });
-  const starts = lines.filter(({ left }) => numberedAt(left) !== undefined && stepsAhead(headOf(left)));
-  const formulas = starts.filter((line) => line.kind === 'equation' && numberedAt(line.right) === undefined);
-  const isFirstStep = (line: Relation): boolean =>
-    nodesIn([line]).some((node) => stepsAhead(headOf(node)) && numberedAt(node) === numberedAt(line.left)! - 1);
-  return formulas.find((line) => numberedAt(line.left) !== numberedAt(formulas[0].left) || isFirstStep(line));
-}
+/** Looks for `m_0 = ∇f(x_0; ξ_0)`. */
+const findInitialSample = ({ terms }: Start): Located | undefined =>
+  terms.ofRun
+    .flatMap(({ given }) => [...given.values()].map(({ statement }) => statement))
+    .find((line) => nodesOfStatement(line).some((node) => node.kind === 'derivative' && node.args.length > 1));
 
 function findOtherDraw(method: readonly Relation[], where: readonly Relation[]): Located | undefined {
   const all = [...method, ...where];

@@ -1,7 +1,7 @@
 /** Recognizes a lemma about sequences of numbers, whose method is a recursion such as `a_{k+1} <= (1 - c/k)*a_k + b/k^2`. */
 
 import { isOracleName } from '../../../language/check/calls.js';
-import { GRADIENT_NAMES } from '../../../language/check/shorthands.js';
+import { GRADIENT_NAMES } from '../../../language/check/samples.js';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import { isScalarFunction } from '../../../language/ir/functions.js';
 import { allNodes, bareName, childNodes, type NameNode, type Node } from '../../../language/syntax/ast.js';

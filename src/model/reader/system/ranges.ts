@@ -1,21 +1,24 @@
 /** Attaches ranges such as `i = 1, ..., n` to the equations of a system. */
 
+import { rejectUncovered } from '../../../language/check/start.js';
 import { offsetOf } from '../../../language/check/targets.js';
 import {
+  allNodes,
   bareName,
   COORDINATE,
   inclusiveLimit,
   type NameNode,
   type Node,
   nameNode,
+  type StatementNode,
   structureOf,
 } from '../../../language/syntax/ast.js';
-import { fail, spanText } from '../../../language/syntax/source.js';
-import { comparison } from '../complete/relations.js';
+import { fail, isSameLine, spanText } from '../../../language/syntax/source.js';
+import { comparison, numeral } from '../complete/relations.js';
 import { DIMENSION_NAME } from './check.js';
 import { subjectsOf } from './indices.js';
 import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.js';
-import { leadingTerms, namesIn, pointsOfOracles, steppedSymbols } from './trees.js';
+import { namesIn, pointsOfOracles } from './trees.js';
 
 interface Range {
   readonly entry: Entry;
@@ -25,8 +28,8 @@ interface Range {
 }
 
 export interface Loop {
-  /** The first value of the counter, if a range gives it. */
-  readonly first?: number;
+  /** The ranges of the counter in the method. */
+  readonly ofCounter: readonly StatementNode[];
   /** The T of `t = 1, ..., T`. */
   readonly horizon?: string;
   /** The ranges that were removed, and those of them that hold for all values of their index. */
@@ -38,14 +41,9 @@ export interface Loop {
 
 const isSameText = (a: Entry, b: Entry): boolean => a.span.source.text === b.span.source.text;
 
-/** Tests whether two relations are on the same line of a method, or in the same entry of a list. */
-export function isSameLine(a: Entry, b: Entry): boolean {
-  const between = a.span.source.text.slice(Math.min(a.span.to, b.span.to), Math.max(a.span.from, b.span.from));
-  return isSameText(a, b) && !/[;\n]/.test(between.replaceAll('\\;', ''));
-}
-
 /** Tests whether a range follows an equation on its line. */
-const follows = ({ entry }: Range, line: Entry): boolean => line.span.to <= entry.span.from && isSameLine(entry, line);
+const follows = ({ entry }: Range, line: Entry): boolean =>
+  line.span.to <= entry.span.from && isSameLine(entry.span, line.span);
 
 function rangeOf(entry: Entry, counter: string): Range | undefined {
   if (
@@ -72,8 +70,14 @@ export function attachRanges(text: SystemText, counter: string): Loop {
   const hasEquation = (entry: Entry): boolean =>
     text.entries.some((other) => isSameText(entry, other) && indicesOf(other).length > 0);
   const bound = text.nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : []));
-  const isIndex = ({ entry, symbol }: Range): boolean =>
-    symbols.includes(symbol) || (entry.isOfMethod === true && bound.includes(symbol));
+  const binders = text.nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder : []));
+  const isOfSum = ({ symbol, first, last }: Range): boolean =>
+    binders.some(
+      ({ variable, lower, upper }) =>
+        variable.name === symbol && (!upper || keyOf(lower?.value ?? first, upper.value) === keyOf(first, last)),
+    );
+  const isIndex = (range: Range): boolean =>
+    symbols.includes(range.symbol) || (range.entry.isOfMethod === true && isOfSum(range));
   const ranges = text.entries
     .flatMap((entry) => rangeOf(entry, counter) ?? [])
     // On its own under `where`, `k >= 1` restricts the claims.
@@ -84,7 +88,9 @@ export function attachRanges(text: SystemText, counter: string): Loop {
 
   const rangeFor = (line: Entry, symbol: string): Range | undefined => {
     const all = ranges.filter((range) => range.symbol === symbol);
-    const [own] = all.filter((range) => follows(range, line));
+    const [own, second] = all.filter((range) => follows(range, line));
+    if (second && !text.lines.some((other) => follows(second, other) && !follows(own, other)))
+      fail(second.entry.span, `${symbol} has two ranges`, 'Keep one of them.');
     const shared = all.filter(({ entry }) => entry.isOfMethod || !hasEquation(entry));
     const other = shared.find(({ first, last }) => keyOf(first, last) !== keyOf(shared[0].first, shared[0].last));
     if (!own && other && symbol !== counter)
@@ -105,12 +111,6 @@ export function attachRanges(text: SystemText, counter: string): Loop {
     );
   };
   const wholeRanges = ranges.filter(isWhole).map(({ entry }) => entry);
-  const isAloneOrOfStep = (lines: readonly Entry[]): boolean =>
-    lines.length === 0 || steppedSymbols(lines).includes(counter);
-  // The range of a step size or of a limit does not tell where the method starts.
-  const isOfLoop = (range: Range): boolean =>
-    range.entry.isOfMethod === true && isAloneOrOfStep(text.entries.filter((entry) => follows(range, entry)));
-  const starts = loops.filter(isOfLoop).map(firstOf);
   const ranged = text.entries.flatMap((entry) => {
     const sides = subjectsOf(entry).flatMap((side) => (side.kind === 'name' ? side : []));
     return sides.flatMap((target) =>
@@ -163,7 +163,12 @@ export function attachRanges(text: SystemText, counter: string): Loop {
     return { ...node, binder: { ...node.binder, lower, upper } };
   });
   return {
-    first: starts.length > 0 ? Math.min(...starts) : undefined,
+    ofCounter: loops.flatMap((range): StatementNode[] => {
+      const { span, isOfMethod } = range.entry;
+      return isOfMethod
+        ? [{ kind: 'range', target: nameNode(counter, span), first: numeral(firstOf(range), span), span }]
+        : [];
+    }),
     horizon: loops.flatMap(horizonOf)[0],
     ranges: ranges.map(({ entry }) => entry),
     wholeRanges,
@@ -205,18 +210,12 @@ function expectValues(given: readonly NameNode[], target: NameNode, axis: number
   const indices = given.flatMap(({ name, subscripts }) =>
     name === target.name ? (fixedIndex(subscripts[axis]) ?? []) : [],
   );
-  for (let index = from; index < start; index++)
-    if (!indices.includes(index))
-      fail(
-        target.span,
-        `this range leaves out ${spanText(target.span)} for the index ${index}`,
-        'Add a line for that index, or widen the range.',
-      );
+  for (let index = from; index < start; index++) if (!indices.includes(index)) rejectUncovered(target, index);
 }
 
 /** Returns the i of `∇_i f(x)`, and that of x_{k,i} if x_k is a point. */
 export function coordinateSymbols({ nodes, lines }: SystemText): (string | undefined)[] {
-  const points = namesIn(pointsOfOracles(nodes).flatMap((point) => leadingTerms(point))).filter(({ mark }) => !mark);
+  const points = namesIn(pointsOfOracles(nodes).flatMap((point) => allNodes(point))).filter(({ mark }) => !mark);
   const isWhole = ({ name, subscripts }: NameNode): boolean =>
     points.some(
       (point) =>

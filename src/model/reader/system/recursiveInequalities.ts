@@ -1,8 +1,8 @@
 /** Reads `a_{k+1} <= F(a_k)` as a line that chooses a_{k+1} in an interval, and the initial values that only have limits. */
 
-import { bareName, type Node, nameNode, ungrouped } from '../../../language/syntax/ast.js';
+import { bareName, type Node, nameNode } from '../../../language/syntax/ast.js';
 import { isFreeIn } from '../../../language/syntax/extent.js';
-import { fail, type Span, spanText } from '../../../language/syntax/source.js';
+import { fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.js';
 import {
   expectNoLimitedTerm,
   type InitialParameter,
@@ -15,8 +15,7 @@ import {
 import { sidesOf } from '../complete/relations.js';
 import { numbersWithin, type SidedLimit } from './arbitrary.js';
 import { isRecursiveInequality, latestTerms, type SequenceTerm, sequenceTerm } from './numberSequences.js';
-import { isSameLine } from './ranges.js';
-import { missingIndices, positionsOf, type Sequence, sequencesOf } from './starts.js';
+import { missingTerms, positionsOf, type Sequence, sequencesOf } from './starts.js';
 import { type Entry, fixedIndex, type Line, type SystemText, targetOf } from './text.js';
 import { indexNode, mapRelation, namesIn, nodesIn, substituteName } from './trees.js';
 
@@ -109,7 +108,7 @@ function rangesAfter(limit: Entry, recursion: Entry, counter: string, text: Syst
   const isAboutCounter = (entry: Entry): boolean =>
     namesIn(nodesIn([entry])).every(({ subscripts }) => subscripts.every((script) => !isFreeIn(counter, script))) &&
     sidesOf(entry).some((side) => isFreeIn(counter, side));
-  const ranges = text.entries.filter((entry) => isSameLine(entry, limit) && isAboutCounter(entry));
+  const ranges = text.entries.filter((entry) => isSameLine(entry.span, limit.span) && isAboutCounter(entry));
   const isFromNumeral = (entry: Entry): boolean =>
     entry.kind === 'member'
       ? bareName(entry.left) === counter && entry.set.kind === 'integers'
@@ -117,7 +116,7 @@ function rangesAfter(limit: Entry, recursion: Entry, counter: string, text: Syst
         !entry.isStrict &&
         bareName(entry.right) === counter &&
         fixedIndex(entry.left) !== undefined;
-  const other = ranges.find((range) => !isFromNumeral(range) || !isSameLine(range, recursion));
+  const other = ranges.find((range) => !isFromNumeral(range) || !isSameLine(range.span, recursion.span));
   if (other)
     fail(
       other.span,
@@ -140,20 +139,6 @@ function sidedLimit({ entry, term }: GeneralLimit, next: SequenceTerm): SidedLim
 const atIndex = (node: Node, symbol: string, index: Node): Node =>
   substituteName(node, symbol, index.kind === 'number' ? index : { kind: 'group', operand: index, span: index.span });
 
-/** Tests whether a line divides by 0 if the counter is 0, as `b/k^2` does. */
-export function dividesByCounter(line: Line, counter: string): boolean {
-  const vanishes = (part: Node): boolean => {
-    const node = ungrouped(part);
-    if (node.kind === 'power') return vanishes(node.base);
-    if (node.kind === 'call') return node.callee.name === 'sqrt' && vanishes(node.args[0]);
-    if (node.kind === 'product')
-      return node.factors.some(({ operator, operand }) => operator !== '/' && vanishes(operand));
-    return bareName(node) === counter;
-  };
-  const factors = nodesIn([line]).flatMap((node) => (node.kind === 'product' ? node.factors : []));
-  return factors.some(({ operator, operand }) => operator === '/' && vanishes(operand));
-}
-
 /**
  * Gives a parameter to each sequence of numbers whose first term has limits and no value.
  *
@@ -166,16 +151,16 @@ export function addInitialParameters(
   first: number,
   general: readonly GeneralLimit[],
 ): InitialParameter[] {
-  const positions = positionsOf(text);
+  const positions = positionsOf(text, counter);
+  const missing = missingTerms(text, counter, first);
   const states = sequencesOf(text, counter).filter(
     ({ name, isState, rule }) => isState && !positions.has(name) && targetOf(rule)!.subscripts.length === 1,
   );
   const parameters = states.flatMap((state) => {
     const limits = general.filter(({ term }) => term.node.name === state.name);
     limitGivenStarts(text, state, first, limits);
-    const [index, another] = missingIndices(text, state, counter, first);
-    if (index === undefined || another !== undefined) return [];
-    const term = { name: state.name, index };
+    const [term, another] = missing.filter(({ name }) => name === state.name);
+    if (!term || another) return [];
     const isLimited = limits.length > 0 || text.entries.some((entry) => limitsTerm(entry, term));
     return isLimited ? addParameter(text, initialParameter(term, text.nodes), state.rule.span, limits) : [];
   });

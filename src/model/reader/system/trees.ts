@@ -1,7 +1,7 @@
 /** Generic operations on the syntax trees of a system of indexed equations. */
 
 import { isProjectionName, proximalFactors } from '../../../language/check/calls.js';
-import { SAMPLE_ORACLE } from '../../../language/check/shorthands.js';
+import { SAMPLE_ORACLE } from '../../../language/check/samples.js';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import {
   allNodes,
@@ -109,53 +109,6 @@ export function unusedName(candidates: readonly string[], nodes: readonly Node[]
   let name = candidates.find((candidate) => !used.has(candidate)) ?? candidates[0];
   while (used.has(name)) name += 'hat';
   return name;
-}
-
-/**
- * Returns the terms that a value may move along with: the x of `x - η*g`, of `Π(x - η*g)` and of a mean of such terms.
- * The order of the terms of a sum plays no role.
- *
- * @param isPoint - Tests for a name that is known to be a point. A sum from which one is subtracted has no such terms.
- */
-export function leadingTerms(node: Node, isPoint: (name: string) => boolean = () => false): Node[] {
-  const inside = (part: Node): Node[] => leadingTerms(part, isPoint);
-  switch (node.kind) {
-    case 'name':
-      return [node];
-    case 'group':
-      return inside(node.operand);
-    case 'binary': {
-      const { added, subtracted } = termsOfSum(node);
-      const unscaled = subtracted.filter((term) => !isScaled(term));
-      if (namesIn(unscaled.flatMap(inside)).some(({ name }) => isPoint(name))) return [];
-      // Next to a term without a factor, the others are steps. Without one, the sum may be a weighted mean of points.
-      if (!added.every(isScaled)) return added.filter((term) => !isScaled(term)).flatMap(inside);
-      return added.every((term) => inside(term).length > 0) ? added.flatMap(inside) : [];
-    }
-    case 'product':
-      return inside(node.factors.findLast(({ operator }) => operator !== '/')!.operand);
-    case 'reduce':
-      return node.operator === 'sum' || node.operator === 'mean' ? inside(node.body) : [];
-    case 'if':
-      return [node.yes, node.no].flatMap(inside);
-    case 'call':
-      // A call that is not tight may be a product.
-      return isStepToPoint(node) || !node.isTight ? inside(node.args.at(-1)!) : [];
-    default:
-      return [];
-  }
-}
-
-const isScaled = (term: Node): boolean =>
-  term.kind === 'product' || (term.kind === 'call' && !term.isTight && !isStepToPoint(term));
-
-function termsOfSum(node: Node): { added: Node[]; subtracted: Node[] } {
-  if (node.kind === 'negate') return { added: [], subtracted: [node.operand] };
-  if (node.kind !== 'binary') return { added: [node], subtracted: [] };
-  if (node.operator !== '+' && node.operator !== '-') return { added: [], subtracted: [] };
-  const left = termsOfSum(node.left);
-  const right = node.operator === '+' ? termsOfSum(node.right) : { added: [], subtracted: [node.right] };
-  return { added: [...left.added, ...right.added], subtracted: [...left.subtracted, ...right.subtracted] };
 }
 
 export const isProjectionCall = (node: Node): boolean => node.kind === 'call' && isProjectionName(node.callee.name);

@@ -6,7 +6,7 @@ import { toStandardForm } from '../../../../src/model/reader/system/standardForm
 import {
   addStarts,
   firstIteration,
-  missingIndices,
+  missingTerms,
   positionsOf,
   sequencesOf,
 } from '../../../../src/model/reader/system/starts.js';
@@ -92,9 +92,9 @@ describe('the start of a system', () => {
       { name: 'x', isState: true },
       { name: 'a', isState: true },
     ]);
-    expect(positionsOf(text)).toEqual(new Set(['x']));
-    expect(firstIteration(text, 'k', [])).toEqual({ first: 1, isGuessed: false });
-    expect(missingIndices(text, sequences[0], 'k', 1)).toEqual([1, 0]);
+    expect(positionsOf(text, 'k')).toEqual(new Set(['x']));
+    expect(firstIteration(text, { counter: 'k', method: [] })).toMatchObject({ first: 1, isGuessed: false });
+    expect(missingTerms(text, 'k', 1).map(({ index }) => index)).toEqual([1, 0]);
 
     const { own, defaults } = addStarts(text, 'k', 1, []);
     expect(latexOfSyntax(own!.left)).toBe('x_1');
@@ -104,10 +104,11 @@ describe('the start of a system', () => {
 
   it.each([
     [['a_{k+1} = a_k/2', 'a_0 = 1'], 'f(x_k) <= 1', 0, false],
-    [['a_k = a_{k-1}/2', 'a_0 = 1'], 'f(x_k) <= 1', 1, false],
+    [['a_k = a_{k-1}/2', 'a_0 = 1'], 'f(x_k) <= 1', 1, true],
+    [['a_k = a_{k-1}/2', 'a_0 = 1'], 'f(x_k) <= f(x_0)', 0, false],
     [[], 'f(x_k) <= f(x_1)', 1, false],
     [[], 'f(x_k) <= 1', 0, true],
   ])('finds the first iteration for %j and the claim %s', (lines, claim, first, isGuessed) => {
-    expect(firstIteration(system(lines, claim), 'k', [])).toEqual({ first, isGuessed });
+    expect(firstIteration(system(lines, claim), { counter: 'k', method: [] })).toMatchObject({ first, isGuessed });
   });
 });
