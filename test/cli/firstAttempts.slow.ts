@@ -30,7 +30,7 @@ describe('check ID --claim', () => {
   it('accepts a weaker claim, without the mutants and the proof of the theorem', async () => {
     const { status, stdout } = await boundlab(check('gap <= Delta'), emptyFolder());
     expect(status).toBe(0);
-    expect(stdout).toContain("boundlab prove gd/pl-linear --claim 'gap <= Delta'");
+    expect(stdout).toContain('boundlab prove gd/pl-linear --claim "gap <= Delta"');
   });
 
   it('refutes a false claim, and replays the counterexample', async () => {

@@ -11,7 +11,7 @@ import { connectSync } from './syncProcess.js';
 
 /** The options of {@link program}. */
 export interface ProgramOptions {
-  /** The Python interpreter. Default: the environment variable BOUNDLAB_PYTHON, or python3. */
+  /** The Python interpreter. Default: the environment variable BOUNDLAB_PYTHON, or python3 (python on Windows). */
   readonly python?: string;
   /** The time limit for one answer. Default 120. */
   readonly seconds?: number;

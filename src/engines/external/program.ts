@@ -35,7 +35,8 @@ export function builtFile(name: 'thread.js' | 'adapter.py'): string {
   return join(dirname(createRequire(import.meta.url).resolve('boundlab/plots')), 'external', name);
 }
 
-const defaultPython = (): string => process.env.BOUNDLAB_PYTHON || 'python3';
+const defaultPython = (): string =>
+  process.env.BOUNDLAB_PYTHON || (process.platform === 'win32' ? 'python' : 'python3');
 
 /** Adds a hint to a Python exception. */
 function pythonError(where: string, received: string): ExternalError {
