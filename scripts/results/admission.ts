@@ -22,7 +22,7 @@ function runTests(files: readonly string[], names: readonly string[]): JsonTestR
   const folder = mkdtempSync(join(tmpdir(), 'boundlab-update-'));
   const output = join(folder, 'report.json');
   const args = [VITEST, 'run', ...files, '--passWithNoTests', '--reporter=json', `--outputFile=${output}`];
-  const env = { ...process.env, BOUNDLAB_ONLY: names.join(' '), VITEST_MAX_WORKERS: '1' };
+  const env = { ...process.env, BOUNDLAB_ONLY: names.join(' '), BOUNDLAB_TARGETS: 'program', VITEST_MAX_WORKERS: '1' };
   try {
     const { status } = spawnSync(process.execPath, args, { env, stdio: ['ignore', 'ignore', 'inherit'] });
     if (status !== 0) process.exitCode = 1;

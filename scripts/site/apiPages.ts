@@ -10,7 +10,7 @@ const pathOf = (name: string): string => fileURLToPath(new URL(name, import.meta
 const OPTIONS: TypeDocOptions & PluginOptions = {
   entryPoints: [pathOf('../../src/*.ts')],
   exclude: [pathOf('../../src/internal.ts')],
-  tsconfig: pathOf('tsconfig.json'),
+  tsconfig: pathOf('tsconfig.typedoc.json'),
   plugin: ['typedoc-plugin-markdown'],
   router: 'module',
   entryFileName: 'modules',
@@ -62,7 +62,7 @@ function formatPage(entry: string, text: string): string {
     .replaceAll('__namedParameters', '{ ... }');
   return [
     `# ${title}`,
-    `\`npm run update -- reference\` generates this page from the docstrings of the exports of \`src/${entry}.ts\`.`,
+    `\`npm run docs\` generates this page from the docstrings of the exports of \`src/${entry}.ts\`.`,
     escapeAsterisks(body),
   ].join('\n\n');
 }

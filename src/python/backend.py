@@ -54,8 +54,8 @@ def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
 
 def build_engine():
     node = shutil.which("node")
-    if not node or not (ROOT / "node_modules").exists():
-        raise SystemExit(f"boundlab: cannot build the engine. Install Node.js, and run `npm ci` in {ROOT} first.")
+    if not node:
+        raise SystemExit("boundlab: building the engine needs Node.js and npm. Install them, and put them on PATH.")
     subprocess.run([node, "scripts/build/build.mjs", "package"], cwd=ROOT, check=True)
 
 
