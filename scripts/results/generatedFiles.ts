@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { listPositions, rowOf, surveyRows } from '../../src/api/survey/rows.js';
 import { SETTINGS } from '../../src/model/definitions/surveyPosition.js';
 import { errataSections } from '../site/errataPage.js';
+import { writeCommittedPages } from '../site/referencePages.js';
 import { build, runNode, VITEST } from './steps.js';
 
 export const COLUMNS = [...Object.keys(SETTINGS), 'networks'];
@@ -32,9 +33,10 @@ export function writeErrata(): void {
 }
 
 export function writeReference(): void {
-  build('package', 'tools');
+  build('tools');
   runNode(['scripts/build/notices.mjs']);
-  // TypeDoc's anchors depend on the locale.
-  runNode(['--import', 'tsx', 'scripts/site/reference.ts'], { LC_ALL: 'C' });
-  runNode([VITEST, 'run', 'test/api/apiReport.slow.ts', 'test/survey/constants.test.ts', '--update']);
+  writeCommittedPages('docs/reference');
+  runNode([VITEST, 'run', 'test/api/apiReport.slow.ts', 'test/survey/constants.test.ts', '--update'], {
+    BOUNDLAB_TARGETS: 'program',
+  });
 }

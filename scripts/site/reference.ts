@@ -1,9 +1,10 @@
 /** Writes the generated pages of the reference into the folder that is its argument, by default docs/reference. */
 import { join, resolve } from 'node:path';
 import { writeApiPages } from './apiPages.js';
-import { writeReferencePages } from './referencePages.js';
+import { writeCommittedPages, writeSchemaPage } from './referencePages.js';
 
 const folder = resolve(process.argv[2] ?? 'docs/reference');
 
 await writeApiPages(join(folder, 'api'));
-writeReferencePages(folder);
+writeSchemaPage(folder);
+writeCommittedPages(folder);

@@ -27,7 +27,7 @@ Units in brackets are in terms of F (function value) and X (distance).
 
 const SCHEMAS_INTRODUCTION = `# JSON Schemas
 
-Every JSON output and file format has a JSON Schema (draft 7). The package exports them as \`boundlab/schemas/check.json\` and so on, and \`npm run update -- reference\` generates this page from them.
+Every JSON output and file format has a JSON Schema (draft 7). The package exports them as \`boundlab/schemas/check.json\` and so on, and \`npm run docs\` generates this page from them.
 The files are in \`dist/schemas\` after \`npm run build package\`, and under \`/schemas/\` on the documentation site.
 
 A field with \`?\` may be missing. Ignore fields that you do not know: a later version may add some. Renaming or dropping a field needs a new value of \`schema\`, such as \`boundlab/verdict@3\`.`;
@@ -71,13 +71,16 @@ function builtinSections(): string[] {
   );
 }
 
-/** Writes the pages into a folder. */
-export function writeReferencePages(folder: string): void {
-  const pages = {
-    'cli.md': [CLI_INTRODUCTION, ...helpSections()],
-    'builtins.md': [BUILTINS_INTRODUCTION, ...builtinSections()],
-    'schemas.md': [SCHEMAS_INTRODUCTION, ...schemaSections()],
-    'errata.md': errataSections(),
-  };
-  for (const [name, sections] of Object.entries(pages)) writeFileSync(join(folder, name), `${sections.join('\n\n')}\n`);
+function writePage(folder: string, name: string, sections: readonly string[]): void {
+  writeFileSync(join(folder, name), `${sections.join('\n\n')}\n`);
+}
+
+export function writeCommittedPages(folder: string): void {
+  writePage(folder, 'cli.md', [CLI_INTRODUCTION, ...helpSections()]);
+  writePage(folder, 'builtins.md', [BUILTINS_INTRODUCTION, ...builtinSections()]);
+  writePage(folder, 'errata.md', errataSections());
+}
+
+export function writeSchemaPage(folder: string): void {
+  writePage(folder, 'schemas.md', [SCHEMAS_INTRODUCTION, ...schemaSections()]);
 }

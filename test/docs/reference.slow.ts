@@ -11,7 +11,7 @@ const ADVICE = 'Run npm run update -- reference, and commit the result.';
 
 it('has the current generated pages in docs/reference', { timeout: 300_000 }, () => {
   const folder = emptyFolder();
-  // TypeDoc's anchors depend on the locale, so `npm run update -- reference` sets it too.
+  // TypeDoc's anchors depend on the locale, so `npm run docs` sets it too.
   const env = { ...process.env, LC_ALL: 'C' };
   execFileSync(process.execPath, ['--import', 'tsx', 'scripts/site/reference.ts', folder], { cwd: ROOT, env });
   const written = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
