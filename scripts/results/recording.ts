@@ -5,6 +5,7 @@ import { differences, readRecording, writeRecording } from '../../test/handbook/
 import { type RecordedCase, recordValues } from '../../test/handbook/recording/values.js';
 import { listFailures, recordVerdict } from '../../test/handbook/recording/verdicts.js';
 import { builtPool } from '../../test/support/checkInThreads.js';
+import { markRoundingErrors } from './roundingErrors.js';
 import { reportError } from './steps.js';
 
 const SHOWN_DIFFERENCES = 4;
@@ -33,8 +34,11 @@ function store(name: keyof typeof recordings, id: string, current: unknown): voi
 export async function updateRecording(ids: readonly string[]): Promise<void> {
   if (ids.length === 0) return;
   const pool = (await builtPool()).startPool(Math.min(defaultWorkers(), ids.length));
+  const passed = new Map<string, RecordedCase[]>();
   const record = (id: string, verdict: unknown): void => {
-    store('values', id, currentValues(id));
+    const values = currentValues(id);
+    if (values) passed.set(id, values);
+    else store('values', id, undefined);
     store('verdicts', id, verdict);
   };
   const update = async (id: string): Promise<void> => {
@@ -46,4 +50,5 @@ export async function updateRecording(ids: readonly string[]): Promise<void> {
     reportError(`theorems/${id}.ts`, problem, `For the details, run npm run check -- ${id}`);
   };
   await Promise.all(ids.map(update)).finally(() => pool.close());
+  for (const [id, values] of markRoundingErrors(passed)) store('values', id, values);
 }

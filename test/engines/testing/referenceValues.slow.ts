@@ -22,7 +22,7 @@ function errorsOf(id: string, [{ instance, params, claims }]: readonly RecordedC
     if (at < 0) return [];
     try {
       const sides = referenceSides(underTest, underTest.theorem.claims[index], testCase, rows[at]).map(Number);
-      const recorded = [left[at], right[at]].map(Number);
+      const recorded = [left[at], right[at]].map((value) => Number.parseFloat(`${value}`));
       const allowed = RELATIVE * Math.max(...recorded.map(Math.abs)) + ABSOLUTE;
       const error = Math.max(...sides.map((side, i) => Math.abs(side - recorded[i]))) / allowed;
       return { claim: `${id}, claim ${index}`, sides, recorded, error };

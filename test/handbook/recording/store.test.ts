@@ -1,6 +1,6 @@
 /** Tests that the comparison with the recording notices small changes. */
 import { expect, it } from 'vitest';
-import { differences, toJson } from './store.js';
+import { differences, toJson, withRoundingErrors } from './store.js';
 
 it('accepts rounding errors, relative to the largest value of a run', () => {
   expect(differences({ left: [1, 1e-20] }, { left: [1 + 1e-14, 3e-20] })).toEqual([]);
@@ -15,4 +15,12 @@ it.each([
   ['NaN in place of infinity', { value: Number.POSITIVE_INFINITY }, { value: Number.NaN }],
 ])('reports %s', (_, recorded, current) => {
   expect(differences(toJson(recorded), toJson(current))).toHaveLength(1);
+});
+
+it('allows a rounding error only for the values that have shown one', () => {
+  const recorded = withRoundingErrors([1, 2], [[1 + 1e-15, 2 + 1e-9]]);
+  expect(recorded).toEqual([1, '2 ± 1.6e-8']);
+  expect(differences(recorded, [1, 2 - 1e-8])).toEqual([]);
+  expect(differences(recorded, [1 + 1e-11, 2 + 1e-7])).toHaveLength(2);
+  expect(differences(recorded, [1, 'NaN'])).toHaveLength(1);
 });

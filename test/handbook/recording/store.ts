@@ -7,6 +7,9 @@ export type Recording<T> = Map<string, T>;
 /** Numbers may differ by this fraction of their scale, which leaves room for a changed order of operations. */
 const TOLERANCE = 1e-12;
 
+/** A few trials underestimate the largest rounding error, so it is recorded with this factor. */
+const ERROR_MARGIN = 16;
+
 const fileOf = (name: string): URL => new URL(`${name}.jsonl`, import.meta.url);
 
 /** Converts a value to plain JSON. NaN and the infinities become strings, so that they stay distinct from null. */
@@ -40,14 +43,37 @@ export function writeRecording<T>(name: 'values' | 'verdicts', recording: Record
 export function differences(recorded: unknown, current: unknown, path = '', scale = 0): string[] {
   if (typeof recorded === 'number' && typeof current === 'number') {
     if (Math.abs(current - recorded) <= TOLERANCE * Math.max(scale, Math.abs(recorded))) return [];
+  } else if (hasRoundingError(recorded)) {
+    const [value, error] = recorded.split('±').map(Number);
+    if (Math.abs(toNumber(current) - value) <= error) return [];
   } else if (isContainer(recorded) && isContainer(current)) {
-    const numbers = Array.isArray(recorded) ? recorded.filter((item) => typeof item === 'number') : [];
-    const largest = Math.max(0, ...numbers.map(Math.abs));
+    const largest = Array.isArray(recorded) ? largestMagnitude(recorded) : 0;
     const keys = new Set([...Object.keys(recorded), ...Object.keys(current)]);
     return [...keys].flatMap((key) => differences(recorded[key], current[key], path ? `${path}.${key}` : key, largest));
   } else if (recorded === current) return [];
   return [`${path || 'result'}: recorded ${abridge(recorded)}, now ${abridge(current)}`];
 }
+
+/** Writes a value as "VALUE ± ERROR" if the trials, which round differently, do not reproduce it. */
+export function withRoundingErrors(
+  values: readonly number[],
+  trials: readonly (readonly number[])[],
+): (number | string)[] {
+  return values.map((value, i) => {
+    const error = ERROR_MARGIN * largestMagnitude(trials.map((trial) => trial[i] - value));
+    return error > TOLERANCE * largestMagnitude(values) ? `${value} ± ${error.toExponential(1)}` : value;
+  });
+}
+
+const hasRoundingError = (item: unknown): item is string => typeof item === 'string' && /^\S+ ± \S+$/.test(item);
+
+function toNumber(item: unknown): number {
+  if (hasRoundingError(item)) return Number.parseFloat(item);
+  return typeof item === 'number' ? item : Number.NaN;
+}
+
+const largestMagnitude = (items: readonly unknown[]): number =>
+  Math.max(0, ...items.map(toNumber).filter(Number.isFinite).map(Math.abs));
 
 function isContainer(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
