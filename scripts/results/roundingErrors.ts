@@ -1,6 +1,6 @@
 /**
  * Finds the recorded values that another processor would not reproduce. The residual of an identity may be 4.3e-16 here
- * and 3.7e-16 there, and is then recorded as "4.3e-16 ± 9.6e-16".
+ * and 3.7e-16 there, and is then recorded as "4.3e-16 ± 6.0e-15".
  */
 import { execFileSync } from 'node:child_process';
 import { type Recording, withRoundingErrors } from '../../test/handbook/recording/store.js';

@@ -19,8 +19,8 @@ it.each([
 
 it('allows a rounding error only for the values that have shown one', () => {
   const recorded = withRoundingErrors([1, 2], [[1 + 1e-15, 2 + 1e-9]]);
-  expect(recorded).toEqual([1, '2 ± 1.6e-8']);
+  expect(recorded).toEqual([1, '2 ± 1.0e-7']);
   expect(differences(recorded, [1, 2 - 1e-8])).toEqual([]);
-  expect(differences(recorded, [1 + 1e-11, 2 + 1e-7])).toHaveLength(2);
+  expect(differences(recorded, [1 + 1e-11, 2 + 2e-7])).toHaveLength(2);
   expect(differences(recorded, [1, 'NaN'])).toHaveLength(1);
 });

@@ -7,8 +7,11 @@ export type Recording<T> = Map<string, T>;
 /** Numbers may differ by this fraction of their scale, which leaves room for a changed order of operations. */
 const TOLERANCE = 1e-12;
 
-/** A few trials underestimate the largest rounding error, so it is recorded with this factor. */
-const ERROR_MARGIN = 16;
+/** A value is sensitive if a trial changes it by this fraction of its scale. */
+const SENSITIVE = TOLERANCE / 16;
+
+/** A few trials underestimate the rounding error. An independent trial has exceeded their largest change by a factor of 16. */
+const ERROR_MARGIN = 100;
 
 const fileOf = (name: string): URL => new URL(`${name}.jsonl`, import.meta.url);
 
@@ -60,8 +63,10 @@ export function withRoundingErrors(
   trials: readonly (readonly number[])[],
 ): (number | string)[] {
   return values.map((value, i) => {
-    const error = ERROR_MARGIN * largestMagnitude(trials.map((trial) => trial[i] - value));
-    return error > TOLERANCE * largestMagnitude(values) ? `${value} ± ${error.toExponential(1)}` : value;
+    const change = largestMagnitude(trials.map((trial) => trial[i] - value));
+    return change > SENSITIVE * largestMagnitude(values)
+      ? `${value} ± ${(ERROR_MARGIN * change).toExponential(1)}`
+      : value;
   });
 }
 
