@@ -31,16 +31,15 @@ npm ci --os=win32 --cpu=x64 --ignore-scripts --no-bin-links --no-audit --no-fund
 unset "${!npm_@}"
 
 # Under Wine, Node.js can write to a file, but not to a Unix pipe.
-windows_npm() {
-  echo "== npm $*"
+windows_node() {
   local status=0
-  wine node 'C:\node\node_modules\npm\bin\npm-cli.js' "$@" >"$scratch/log" 2>&1 </dev/null || status=$?
+  wine node "$@" >"$scratch/log" 2>&1 </dev/null || status=$?
   cat "$scratch/log"
   return $status
 }
 
-# This writes the batch files in node_modules/.bin.
-windows_npm rebuild --ignore-scripts
-windows_npm run prepare
-windows_npm run survey -- gd sgd momentum
-windows_npm test -- "$@"
+npm='C:\node\node_modules\npm\bin\npm-cli.js'
+windows_node "$npm" run prepare
+windows_node "$npm" run survey -- gd sgd momentum
+# This is `npm test`. Wine's cmd.exe leaves npm's batch files, such as vitest.cmd, before they start their program.
+windows_node node_modules/vitest/vitest.mjs run --project 'short*' "$@"
