@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { IS_POSIX } from '../support/platform.js';
 
 const jupyter = spawnSync('jupyter', ['nbconvert', '--version']).status === 0;
 if (!jupyter) console.log('no jupyter with nbconvert: notebooks are not executed');
@@ -35,6 +36,13 @@ function execute(...cells: Cell[]): { status: number | null; stdout: string } {
   const args = ['scripts/test/notebooks.mjs', '--folder', folder, '--pages', folder];
   return spawnSync('node', args, { encoding: 'utf8' });
 }
+
+it.runIf(IS_POSIX)('starts Jupyter in a folder that contains the notebooks and the documentation', () => {
+  writeFileSync(join(folder, 'jupyter'), '#!/bin/sh\nls\n', { mode: 0o755 });
+  const env = { ...process.env, PATH: `${folder}:${process.env.PATH}` };
+  const { stdout } = spawnSync('node', ['scripts/test/notebooks.mjs', '--open', 'lab'], { env, encoding: 'utf8' });
+  expect(stdout.split('\n')).toEqual(expect.arrayContaining(['docs', 'notebooks']));
+});
 
 describe.runIf(jupyter)('npm run test:external -- notebooks', () => {
   it('fails on a type error, which tslab reports only on stderr', { timeout: 120_000 }, () => {
