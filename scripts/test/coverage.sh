@@ -4,7 +4,7 @@ set -euo pipefail
 cd "$(dirname "$0")/../.."
 
 npm run -s build index tools
-npx c8 vitest run test/language test/engines/proofs test/model/simulation test/model/reader/*.test.ts \
+BOUNDLAB_TARGETS=index npx c8 vitest run test/language test/engines/proofs test/model/simulation test/model/reader/*.test.ts \
   test/model/reader/{initialValues,ownFunction,asymptotics,componentGradients,customFunction} \
   test/handbook/{core,recording} test/docs/{formulas,notation} test/web/{data,session}
 for part in 'src/language/**' 'src/engines/proofs/checker/**' src/model/simulation/compare.ts; do
