@@ -98,12 +98,7 @@ function placesIn(statement: Statement, original: string): Place[] {
     method: ['_0 = 7', '_1 = 7', ' = 1..7'],
   };
   const additions = namesIn(original.replace('~ D', '').split(/\n| \[by/, 1))
-    .filter((name) =>
-      statement.method
-        .join()
-        .replace(/\\math\w+\{\w\}/g, '')
-        .includes(name),
-    )
+    .filter((name) => new RegExp(`(?<![a-z]|cal\\{)${name}(?![a-z])`).test(statement.method.join()))
     .flatMap((name) =>
       (['where', 'method'] as const).map((field) => ({
         statement,
@@ -143,18 +138,20 @@ const indicesOf = (part: string): string[] =>
 
 /** Tests whether two terms differ at most in an index that matches a pattern, in which k stands for the counter. */
 function differOnlyIn({ kind, pair, reading }: Collision, pattern: string): boolean {
-  const isOther = (index: string): boolean => !new RegExp(`^${pattern.replace('k', counterIn(reading))}$`).test(index);
+  const isOther = (index: string): boolean =>
+    !new RegExp(`^${pattern.replace('k', `[k${counterIn(reading)}]`)}$`).test(index);
   return kind === 'index' && new Set(pair.map((part) => indicesOf(part).filter(isOther).join())).size === 1;
 }
 
 /** The texts that are meant to have one reading. */
 const SYNONYMS: Readonly<Record<string, (collision: Collision) => boolean>> = {
   'x is the current term: x_k, or x_0 in an initial value': (collision) =>
-    differOnlyIn(collision, /^\w+_\{?[01]\}? *=/.test(collision.before) ? '[01]' : 'k'),
+    differOnlyIn(collision, /^\w+_\{?[01]\}? *=/.test(collision.before) ? '([01]|k)' : 'k'),
   'in an assumption and in ξ ~ D, a sample stands for all samples': ({ kind, field, before, after }) =>
     kind === 'index' && (/^ ~ (D|1\.\.n)$/.test(after) || (field === 'assumes' && /\(\w+[,;] $/.test(before))),
   'a sample is drawn from all components, and the minimum is f(x*)': ({ kind, pair }) =>
     kind === 'deletion' && /~ (D|1\.\.n)$|= \w\(\w\^?\*\)$/.test(pair[0]),
+  'i = 1..n is i ∈ 1..n': ({ pair, after }) => pair.join() === '∈,=' && after.includes('..'),
   'x = ... updates x in place': ({ kind, before, pair }) =>
     kind === 'mark' && before === '' && pair[0] === `${pair[1]}+`,
   'all terms of a constant are equal, and all samples are alike': (collision) =>
