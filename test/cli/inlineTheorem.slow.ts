@@ -13,7 +13,7 @@ describe('a theorem stated on the command line', () => {
     expect(stderr).toBe('Inferred assumptions: smooth(L), minimizer, eta > 0\n');
     expect(stdout).toMatch(/^ {2}Worst case +0\.1 /m);
     const [, command] = /boundlab (run .*)/.exec(stdout)!;
-    const args = [...command.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
+    const args = [...command.matchAll(/["'](.*?)["'](?= |$)|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain);
     expect(await boundlab(args)).toMatchObject({
       status: 0,
       stderr: 'Inferred assumptions: smooth(L), minimizer, eta > 0\n',

@@ -71,7 +71,7 @@ it.each<Case>([
   ['eta_k', ['eta_k <= 1/L, ∀ k >= 3'], `${DESCENT} when k >= 3`],
   ['eta_k', ['eta_k = c/(k + 1)', 'c > 0', 'eta_k <= 1/L'], 'f(x_k) <= f(x_0)'],
   ['(2 - (-1)^T)/L', ['T/2 ∈ ℕ']],
-  ['eta_k', ['eta_k > 0', 'eta <= 1/L'], 'f(x_k) <= f(x_0)'],
+  ['eta_k', ['eta_k > 0', 'eta_k = eta', 'eta <= 1/L'], 'f(x_k) <= f(x_0)'],
   ['1/L', ['a_k = 1/k, ∀ k >= 1'], 'gap <= Delta*sum_{j=1}^{k} a_j'],
 ])('does not refute a true claim for the step size %s under %j', (...input) => {
   expect(verdictOf(define(input))).toBe('holds');
