@@ -18,7 +18,15 @@
 
 import { allNodes, bareName, type Node, type StatementNode, ungrouped } from '../syntax/ast.js';
 import { adding, fail, isSameLine, type Span, spanText } from '../syntax/source.js';
-import { flattened, nodesOfStatement, offsetOf, operandNodes, symbolsOfStatement, targetNodes } from './targets.js';
+import {
+  flattened,
+  nodesOfStatement,
+  offsetOf,
+  operandNodes,
+  scriptsOf,
+  symbolsOfStatement,
+  targetNodes,
+} from './targets.js';
 import { type Sequence, type Term, Terms } from './terms.js';
 
 export interface MethodText {
@@ -56,6 +64,20 @@ export function counterRange(statement: StatementNode, counter: string): Counter
   return { first: Number(right.digits) + Number(operator === '>'), span };
 }
 
+/** Without a variable x, the iterate is the only variable that the claims have with a star or as its term 0. */
+function iterateOf({ method, claims = [] }: MethodText): string | undefined {
+  const names = flattened(method)
+    .flatMap(targetNodes)
+    .map((target) => scriptsOf(target)?.head.name);
+  const uses = claims.flatMap((claim) => allNodes(claim)).flatMap((node) => scriptsOf(node) ?? []);
+  const isZero = (script: Node): boolean => script.kind === 'number' && script.digits === '0';
+  const marked = uses.filter(
+    ({ head, scripts }) => names.includes(head.name) && (head.mark === '*' || scripts.some(isZero)),
+  );
+  const [name, another] = new Set(marked.map(({ head }) => head.name));
+  return names.includes('x') || another ? undefined : name;
+}
+
 export class Start {
   readonly terms: Terms;
   /** The first value of the counter. */
@@ -75,7 +97,7 @@ export class Start {
 
   constructor(private readonly text: MethodText) {
     const { method, counter, definitions = [], claims = [], hypotheses = [] } = text;
-    this.terms = new Terms(method, definitions, counter, text.iterate);
+    this.terms = new Terms(method, definitions, counter, text.iterate ?? iterateOf(text));
     this.ranges = method.flatMap((statement) => counterRange(statement, counter) ?? []);
     const { states, sequences } = this.terms;
     // Whoever writes x+ and no counter counts from 0, unless the initial values say otherwise.

@@ -12,6 +12,7 @@ import {
   nameNode,
   type StatementNode,
   structureOf,
+  ungrouped,
 } from '../../../language/syntax/ast.js';
 import { fail, isSameLine, spanText } from '../../../language/syntax/source.js';
 import { comparison, numeral } from '../complete/relations.js';
@@ -176,7 +177,8 @@ export function attachRanges(text: SystemText, counter: string): Loop {
   };
 }
 
-const keyOf = (...nodes: (Node | undefined)[]): string => nodes.map((node) => node && structureOf(node)).join();
+const keyOf = (...nodes: (Node | undefined)[]): string =>
+  nodes.map((node) => node && structureOf(ungrouped(node))).join();
 
 const firstOf = ({ first }: Range): number =>
   fixedIndex(first) ?? fail(first.span, 'the range of an index must start at a numeral', 'Write i = 1, ..., n.');
