@@ -131,8 +131,11 @@ function expectHorizon(
     !relation.isStrict &&
     relation.left.kind === 'number' &&
     findName(horizon, claims) !== undefined;
+  // `m <= T` is the range of m, as for the length of a warmup.
+  const isOfOther = ({ kind, left }: Relation): boolean =>
+    kind === 'inequality' && (bareName(left) ?? horizon) !== horizon;
   const limited = relations
-    .filter((relation) => !isDefault(relation))
+    .filter((relation) => !isDefault(relation) && !isOfOther(relation))
     .flatMap(subjectsOf)
     .filter(bareName);
   const own = findName(horizon, [...limited, ...counts]);
