@@ -16,9 +16,10 @@ import type { Measure } from '../definitions/measure.js';
 import { type BoundMethod, parameterFormula } from '../definitions/method.js';
 import { expectHypothesesInDomains } from '../definitions/parameterDomains.js';
 import type { CheckedFormulas, ConstantFormulas, Theorem, TheoremKind } from '../definitions/theorem.js';
+import { assumptions } from '../library/assumptions/index.generated.js';
 import { gap } from '../library/measures/gaps.js';
 import { gradientNormSquared } from '../library/measures/gradients.js';
-import { textsOf } from '../problems/assumption.js';
+import { type Requirement, textsOf } from '../problems/assumption.js';
 import { longRunComputation, longRunSymbols } from './asymptotics.js';
 import { type CheckedTheorem, type EngineClaims, isOfLongRun, variablesIn } from './checkClaims.js';
 import { type Default, isHypothesis } from './defaults.js';
@@ -191,6 +192,10 @@ function checkedFormulas(context: CheckedTheorem): CheckedFormulas {
   };
 }
 
+/** Leaves out counts, such as the n of `finite-sum(n)`: a method uses them by drawing an index, and needs no formula. */
+const constantsOtherThanCounts = ({ property, symbols }: Requirement): string[] =>
+  symbols.filter((_, i) => !assumptions[property]?.constants?.[i]?.isCount);
+
 /** Returns the assumptions whose constants occur in no formula. */
 function unusedAssumptions(
   setting: Setting,
@@ -209,7 +214,7 @@ function unusedAssumptions(
   ];
   const used = new Set([...inClaims.map(({ symbol }) => symbol), ...formulas.flatMap(freeSymbols)]);
   const unused = setting.assumes.filter(
-    ({ symbols }) => symbols.length > 0 && !symbols.some((symbol) => used.has(symbol)),
+    (need) => constantsOtherThanCounts(need).length > 0 && !need.symbols.some((symbol) => used.has(symbol)),
   );
   return textsOf(unused);
 }

@@ -65,3 +65,12 @@ it('does not sweep a size of the training set that a hypothesis fixes', () => {
   expect(hasFreeSize(define({ ...text, where: ['n >= 2'] }).theorem)).toBe(true);
   expect(hasFreeSize(define({ ...text, where: ['n = 200'] }).theorem)).toBe(false);
 });
+
+it.each(['i ~ 1..n; x+ = x - ∇f_i(x)/L', 'i_k ~ 1..n; x_{k+1} = x_k - 1/L*∇f_{i_k}(x_k)'])(
+  'calls a constant unused if no formula has it, but not the number of terms in %s',
+  (method) => {
+    const assumes = ['strongly-convex(mu)', 'smooth(L)@each', 'finite-sum(n)'];
+    const { theorem } = define({ assumes, method, claim: 'E[f(x_k) - f*] <= L*D^2' });
+    expect(theorem.unused).toEqual(['strongly-convex(mu)']);
+  },
+);
