@@ -46,3 +46,8 @@ const sweeps = listSurveyTasks(rows).filter((id) => ['rates', 'experiment'].incl
 it.each(oneIn(10, sweeps, (id) => id))('runs the task %s of the survey within 60 s of work', (id) => {
   expect(nominalSeconds(() => runSurveyTask(id, { rows }))).toBeLessThan(60);
 });
+
+// All test cases of this task share one data set. It takes about a second.
+it('does not count the work of generating a problem that is fixed', () => {
+  expect(nominalSeconds(() => runSurveyTask('experiment/generalization-1', { rows }))).toBeLessThan(5);
+});
