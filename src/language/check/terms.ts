@@ -335,6 +335,9 @@ export class Terms {
       if (visited >= 0) return isInnerLoop(path.slice(visited));
       const isEndless = Math.abs(term.index - first) > MAX_LAG;
       const { sequence, index } = term;
+      // With m_0 and a rule for m_{k+1}, the sequence starts at m_0, even if that rule could give m_{-1}.
+      const initial = first + sequence.offset - 1;
+      if (index < initial && sequence.given.has(initial) && !sequence.given.has(index)) return false;
       const isInitialPoint = sequence.name === iterate && sequence.offset > 0;
       const hasRule = index >= first + sequence.offset || (!isInitialPoint && this.appliesEarlier(sequence));
       if (

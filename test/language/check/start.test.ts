@@ -35,3 +35,10 @@ it('finds the positions in a weighted mean', () => {
   const { variables } = checkUpdateRule(rule('m0 = ∇f(x0); y = c*z + (1 - c)*x; z+ = z - ∇f(y); x+ = y + m; m+ = m/2'));
   expect(variables.filter(({ isPosition }) => isPosition).map(({ name }) => name)).toEqual(['y', 'z', 'x']);
 });
+
+it.each([0, 1])('does not apply a rule before the initial value with the index %i', (first) => {
+  const { statements } = rule(`a_${first} = 1/2; a_{k+1} = 1/(k + 3); x_{k+1} = x_k - a_{k-1}*∇f(x_k)`);
+  const { computed, missing } = new Terms(statements, [], 'k').termsBefore(first);
+  expect(computed).toEqual([]);
+  expect(missing.map(({ sequence, index }) => [sequence.name, index])).toContainEqual(['a', first - 1]);
+});
