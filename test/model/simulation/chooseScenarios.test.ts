@@ -92,3 +92,10 @@ describe('drawPool', () => {
       expect(() => checkWellFormed(underTest, drawPool(underTest, seed, effort))).not.toThrow();
   });
 });
+
+it('draws from more combinations if none of a few satisfies the hypotheses', () => {
+  const id = 'second-order/lbfgs-multi-batch-nonconvex';
+  const effort = { ...effortOf({}), settings: 1, testCases: 4 };
+  const pool = drawPool(theoremUnderTest(id, library.theorems[id], library), 1, effort);
+  expect(pool.map(({ origin }) => origin)).toContain('drawn');
+});
