@@ -70,3 +70,11 @@ describe('the shrink factor of backtracking', () => {
     expect(() => verdictWithoutSearch(theorem)).toThrow('needs 0 < b < 1');
   });
 });
+
+it.each([{ domain: Object.create(null) }, { domain: ['(0, 1)'] }])(
+  'refuses a domain that is not text',
+  ({ domain }) => {
+    const parameters = { b: ['scalar', 'b', domain] } as const;
+    expect(() => method({ title: 'Rest', latex: '', parameters, init: () => () => undefined })).toThrow('domain');
+  },
+);
