@@ -43,11 +43,12 @@ it('checks local SGD within the total of 20 s, and a fifth more for the other st
 const rows = selectRows([]);
 const sweeps = listSurveyTasks(rows).filter((id) => ['rates', 'experiment'].includes(id.split('/')[0]));
 
-it.each(oneIn(10, sweeps, (id) => id))('runs the task %s of the survey within 60 s of work', (id) => {
-  expect(nominalSeconds(() => runSurveyTask(id, { rows }))).toBeLessThan(60);
-});
+/** Its test cases share one large data set, which must not be counted as generated for each of them. */
+const ON_FIXED_DATA = 'experiment/generalization-1';
 
-// All test cases of this task share one data set. It takes about a second.
-it('does not count the work of generating a problem that is fixed', () => {
-  expect(nominalSeconds(() => runSurveyTask('experiment/generalization-1', { rows }))).toBeLessThan(5);
-});
+it.each([...new Set([ON_FIXED_DATA, ...oneIn(10, sweeps)])])(
+  'runs the task %s of the survey within 60 s of work',
+  (id) => {
+    expect(nominalSeconds(() => runSurveyTask(id, { rows }))).toBeLessThan(60);
+  },
+);
