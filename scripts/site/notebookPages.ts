@@ -1,6 +1,6 @@
 /** Converts the Jupyter notebooks, with their stored outputs, to pages of the documentation site. */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename } from 'node:path';
+import { basename, posix } from 'node:path';
 import { escaped } from '../../src/common/escaped.js';
 
 const NOTEBOOKS = new URL('../../notebooks/', import.meta.url);
@@ -22,14 +22,23 @@ interface Cell {
   readonly outputs?: readonly Output[];
 }
 
+const pageName = (notebook: string): string => `${basename(notebook, '.ipynb')}.md`;
 const joinLines = (lines: Lines): string => [lines].flat().join('');
 const codeBlock = (language: string, code: Lines): string => `~~~${language}\n${joinLines(code).trimEnd()}\n~~~`;
 const image = (type: string, base64: string): string =>
   `<p><img alt="The figure that the code above draws" src="data:${type};base64,${base64.replace(/\s/g, '')}"></p>`;
 
-/** The pages of all notebooks are written into one folder, below the root of the documentation. */
-const linkToDocs = (markdown: string): string =>
-  markdown.replace(/\]\((?:\.\.\/)+docs\//g, '](../').replace(/\]\((?:[\w.-]+\/)*([\w-]+)\.ipynb/g, ']($1.md');
+/**
+ * Rewrites the relative links of a notebook for its page. All pages are in the one folder docs/notebooks.
+ *
+ * @param notebook - The location of the notebook, to which its links are relative.
+ */
+export function moveLinks(markdown: string, notebook: URL): string {
+  return markdown.replace(/(?<=\]\()(?!\w+:)[^\s#)]+/g, (link) => {
+    if (link.endsWith('.ipynb')) return pageName(link);
+    return posix.relative(OUTPUT.pathname, new URL(link, notebook).pathname);
+  });
+}
 
 function renderOutput({ text, data = {} }: Output): string {
   const { 'image/svg+xml': svg, 'image/png': png, 'text/html': html } = data;
@@ -43,8 +52,8 @@ function renderOutput({ text, data = {} }: Output): string {
   return plain ? codeBlock('text', plain) : '';
 }
 
-function renderCell({ cell_type, metadata, source, outputs = [] }: Cell, language: string): string {
-  if (cell_type === 'markdown') return linkToDocs(joinLines(source));
+function renderCell({ cell_type, metadata, source, outputs = [] }: Cell, language: string, notebook: URL): string {
+  if (cell_type === 'markdown') return moveLinks(joinLines(source), notebook);
   const code = codeBlock(language, source);
   const input = metadata.jupyter?.source_hidden ? `::: details Code\n${code}\n:::` : code;
   return [input, ...outputs.map(renderOutput)].join('\n\n');
@@ -56,9 +65,10 @@ export function writeNotebookPages(): void {
   mkdirSync(OUTPUT);
   for (const path of readdirSync(NOTEBOOKS, { recursive: true, encoding: 'utf8' })) {
     if (!path.endsWith('.ipynb') || path.includes('.ipynb_checkpoints')) continue;
-    const { cells, metadata } = JSON.parse(readFileSync(new URL(path, NOTEBOOKS), 'utf8'));
-    const parts = cells.map((cell: Cell) => renderCell(cell, metadata.kernelspec.language));
+    const notebook = new URL(path, NOTEBOOKS);
+    const { cells, metadata } = JSON.parse(readFileSync(notebook, 'utf8'));
+    const parts = cells.map((cell: Cell) => renderCell(cell, metadata.kernelspec.language, notebook));
     const navigation = '---\nprev: { text: Run the survey, link: /how-to/run-the-survey }\nnext: false\n---';
-    writeFileSync(new URL(`${basename(path, '.ipynb')}.md`, OUTPUT), `${[navigation, ...parts].join('\n\n')}\n`);
+    writeFileSync(new URL(pageName(path), OUTPUT), `${[navigation, ...parts].join('\n\n')}\n`);
   }
 }

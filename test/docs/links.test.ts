@@ -1,6 +1,7 @@
 /** Checks the relative links of the documentation, including the anchors and repository files that VitePress ignores. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
+import { moveLinks } from '../../scripts/site/notebookPages.js';
 import { FOLDER_READMES, isCommitted, listedPages, ROOT, read, SITE_PAGES } from './pages.js';
 
 const withoutCode = (page: string): string => page.replace(/^```[\s\S]*?^```$|`[^`\n]*`|\$[^$\n]*\$/gm, '');
@@ -40,4 +41,16 @@ it('lists every page once in the table of contents', () => {
     .filter((path) => path.endsWith('.md'))
     .map((path) => `docs/${path}`);
   expect(['docs/index.md', ...listed].sort()).toEqual(SITE_PAGES);
+});
+
+it.each([
+  ['../../docs/how-to/guide.md#section', '../how-to/guide.md#section'],
+  ['../../scripts/results/network.ts', '../../scripts/results/network.ts'],
+  ['data.csv', '../../notebooks/python/data.csv'],
+  ['../other.ipynb#section', 'other.md#section'],
+  ['#section', '#section'],
+  ['https://example.org/other.ipynb', 'https://example.org/other.ipynb'],
+])('keeps the target of the link %s when a notebook becomes a page', (link, onPage) => {
+  const notebook = new URL('notebooks/python/example.ipynb', ROOT);
+  expect(moveLinks(`See [this](${link}).`, notebook)).toBe(`See [this](${onPage}).`);
 });
