@@ -4,6 +4,7 @@
  * A survivor may be a true theorem, so the list is no score. A new survivor means that the long runs have lost power.
  */
 
+import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { listPositions } from '../../../src/api/survey/rows.js';
 import { hasSuspect } from '../../../src/engines/testing/longRuns/stage.js';
@@ -62,6 +63,12 @@ for (const id of withRule)
     const survivors = listDrops(id).filter((drop) => survives(id, drop, 1));
     expect(survivors.map(({ sum, dropped }) => `${formulaText(dropped)} in ${formulaText(sum)}`)).toMatchSnapshot();
   });
+
+it('has a snapshot for each theorem outside the sample', () => {
+  const snapshots = readFileSync(new URL('__snapshots__/droppedTerms.slow.ts.snap', import.meta.url), 'utf8');
+  const missing = withRule.filter((id) => !sample.includes(id) && !snapshots.includes(` in ${id} 1`));
+  expect(missing, 'Record them with BOUNDLAB_NIGHTLY=1').toEqual([]);
+});
 
 // At these seeds, the problems with the minimizer 0 do not refute it.
 it.each([1, 5, 6, 7])('refutes a method that shrinks its iterates toward 0, at seed %d', (seed) => {
