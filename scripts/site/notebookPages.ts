@@ -6,6 +6,9 @@ import { escaped } from '../../src/common/escaped.js';
 const NOTEBOOKS = new URL('../../notebooks/', import.meta.url);
 const OUTPUT = new URL('../../docs/notebooks/', import.meta.url);
 
+/** Code or a formula between two equal delimiters, in which `f[i](x)` is no link, or the path of a relative link. */
+const LITERAL_OR_LINK = /(?<!\\)(`+|~~~|\$\$?)[\s\S]*?\1|(?<=\]\()(?!\w+:)([^\s#)]+)/g;
+
 type Lines = string | readonly string[];
 
 interface Output {
@@ -34,7 +37,8 @@ const image = (type: string, base64: string): string =>
  * @param notebook - The location of the notebook, to which its links are relative.
  */
 export function moveLinks(markdown: string, notebook: URL): string {
-  return markdown.replace(/(?<=\]\()(?!\w+:)[^\s#)]+/g, (link) => {
+  return markdown.replace(LITERAL_OR_LINK, (match, delimiter: string | undefined, link: string) => {
+    if (delimiter) return match;
     if (link.endsWith('.ipynb')) return pageName(link);
     return posix.relative(OUTPUT.pathname, new URL(link, notebook).pathname);
   });

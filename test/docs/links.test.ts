@@ -54,3 +54,11 @@ it.each([
   const notebook = new URL('notebooks/python/example.ipynb', ROOT);
   expect(moveLinks(`See [this](${link}).`, notebook)).toBe(`See [this](${onPage}).`);
 });
+
+it.each(['`f[i](x)`', '```\nf[i](x)\n```', '$E[f](x)$', '$$\nE[f](x)\n$$'])(
+  'finds no link of a notebook in %j',
+  (literal) => {
+    const notebook = new URL('notebooks/example.ipynb', ROOT);
+    expect(moveLinks(`${literal}\n[\`next\`](other.ipynb)`, notebook)).toBe(`${literal}\n[\`next\`](other.md)`);
+  },
+);
