@@ -20,6 +20,8 @@ const WIDTH = 24;
 const MAX_LINES = 20;
 /** Within a task, a line follows after this many milliseconds. */
 const LINE_INTERVAL = 10_000;
+/** After this many milliseconds without a line, the next finished task gets one. */
+const MAX_SILENCE = 60_000;
 
 export function showProgress(total: number, quiet: boolean): Progress {
   if (quiet || total === 0)
@@ -30,17 +32,23 @@ export function showProgress(total: number, quiet: boolean): Progress {
 function lines(total: number): Progress {
   let count = 0;
   let due = performance.now() + LINE_INTERVAL;
+  let printedAt = performance.now();
+  const print = (message: string): void => {
+    printedAt = performance.now();
+    stderr().write(`[${count}/${total}] ${message}\n`);
+  };
   return {
     done(message) {
       count++;
       due = performance.now() + LINE_INTERVAL;
       const isDue = total <= MAX_LINES || count === 1 || count === total || count % Math.ceil(total / 10) === 0;
-      if (isDue && message) stderr().write(`[${count}/${total}] ${message}\n`);
+      const isOverdue = performance.now() - printedAt >= MAX_SILENCE;
+      if ((isDue || isOverdue) && message) print(message);
     },
     during(message) {
       if (performance.now() < due) return;
       due = performance.now() + LINE_INTERVAL;
-      stderr().write(`[${count}/${total}] ${message}\n`);
+      print(message);
     },
     note: (line) => stderr().write(`${line}\n`),
     clear: () => {},
