@@ -4,22 +4,29 @@ import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import { dot } from './dot.js';
 
 /**
- * Returns the x of smallest norm that minimizes |A x - b|. It uses the eigenvalues of A A', because the singular value
- * decomposition of ml-matrix may not terminate on rank-deficient matrices.
+ * Returns the x of smallest norm that minimizes |A x - b|. It uses the eigenvalues of the smaller of A A' and A' A,
+ * because the singular value decomposition of ml-matrix may not terminate on rank-deficient matrices.
  *
  * @param A - An m by n matrix.
  * @param b - A vector of length m.
  */
 export function leastNorm(A: Matrix, b: readonly number[]): number[] {
-  const { realEigenvalues, eigenvectorMatrix } = new EigenvalueDecomposition(A.mmul(A.transpose()), {
-    assumeSymmetric: true,
-  });
-  const cutoff = A.rows * Number.EPSILON * Math.max(...realEigenvalues);
-  const y = Matrix.zeros(A.rows, 1);
+  const transposed = A.transpose();
+  const right = Matrix.columnVector([...b]);
+  const tolerance = A.rows * Number.EPSILON;
+  if (A.rows > A.columns) return solveSemidefinite(transposed.mmul(A), transposed.mmul(right), tolerance).to1DArray();
+  return transposed.mmul(solveSemidefinite(A.mmul(transposed), right, tolerance)).to1DArray();
+}
+
+/** Applies the pseudoinverse of S to a column. Eigenvalues up to `tolerance` times the largest count as 0. */
+function solveSemidefinite(S: Matrix, right: Matrix, tolerance: number): Matrix {
+  const { realEigenvalues, eigenvectorMatrix } = new EigenvalueDecomposition(S, { assumeSymmetric: true });
+  const cutoff = tolerance * Math.max(...realEigenvalues);
+  const solution = Matrix.zeros(S.rows, 1);
   realEigenvalues.forEach((value, j) => {
     if (value <= cutoff) return;
     const direction = eigenvectorMatrix.getColumnVector(j);
-    y.add(direction.mul(dot(direction.to1DArray(), b) / value));
+    solution.add(direction.mul(dot(direction.to1DArray(), right.to1DArray()) / value));
   });
-  return A.transpose().mmul(y).to1DArray();
+  return solution;
 }

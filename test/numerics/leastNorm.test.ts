@@ -24,3 +24,18 @@ describe('linear equations of rank one', () => {
     });
   });
 });
+
+describe('the shortest least-squares solution', () => {
+  it('solves fewer equations than unknowns', () => {
+    const A = new Matrix([
+      [1, 1, 0],
+      [0, 1, 1],
+    ]);
+    expect(leastNorm(A, [3, 3])).toEqual([1, 2, 1].map((entry) => expect.closeTo(entry, 12)));
+  });
+
+  it('averages thousands of equations for x + y', () => {
+    const sums = Array.from({ length: 5001 }, (_, i) => i);
+    expect(leastNorm(Matrix.ones(sums.length, 2), sums)).toEqual([expect.closeTo(1250, 8), expect.closeTo(1250, 8)]);
+  });
+});
