@@ -12,7 +12,7 @@ import type { Level } from '../../model/simulation/effort.js';
 import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { claimNumber } from '../../model/simulation/userTestCase.js';
 import type { Sdp } from '../../numerics/sdp/sdp.js';
-import type { ExactRecord } from '../testing/verdict.js';
+import type { CertifiedRecord, ExactRecord } from '../testing/verdict.js';
 import {
   type CertificateResult,
   noPepReason,
@@ -57,6 +57,8 @@ interface Grid {
 
 /** The limit on every grid. The moments of noise can add thousands of constraints to few interpolation conditions. */
 const MAX_CONSTRAINTS = 2000;
+/** A certificate solves up to three perturbed SDPs. With more constraints, each may take minutes. */
+const MAX_CERTIFIED_CONSTRAINTS = 1000;
 
 const GRIDS: Readonly<Record<Level, Grid>> = {
   default: { horizons: [1, 2], draws: DRAWS.slice(0, 1), maxConditions: 400 },
@@ -398,16 +400,19 @@ function certifyAll(underTest: TheoremUnderTest, answers: readonly SolvedWorstCa
   if (level === 'default')
     return { attempts: 0, records: [], reason: 'certificates are computed only with --level full' };
   let reason: string | undefined;
-  const records = answers.flatMap((found) => {
+  const records: CertifiedRecord[] = [];
+  for (const found of answers) {
+    const isLarge = found.pep.sdp.constraints.length > MAX_CERTIFIED_CONSTRAINTS;
+    // The first certificate decides the stage, so it is attempted at any size.
+    if (isLarge && level === 'full' && records.length > 0) {
+      reason ??= `the PEP has more than ${MAX_CERTIFIED_CONSTRAINTS} constraints, and needs --level deep`;
+      continue;
+    }
     const { claim, horizon, symbols, bound } = found.worst;
     const certificate = certify(underTest, found);
-    if (certificate.status === 'verified' && certificate.claim.proved)
-      return [{ claim, horizon, symbols, upper: certificate.upper, quantity: certificate.bounds, bound }];
-    reason ??=
-      certificate.status === 'verified'
-        ? `the proved upper bound ${certificate.decimal} is above the bound`
-        : certificate.why;
-    return [];
-  });
+    if (certificate.status !== 'verified') reason ??= certificate.why;
+    else if (!certificate.claim.proved) reason ??= `the proved upper bound ${certificate.decimal} is above the bound`;
+    else records.push({ claim, horizon, symbols, upper: certificate.upper, quantity: certificate.bounds, bound });
+  }
   return { attempts: answers.length, records, reason };
 }
