@@ -42,6 +42,15 @@ describe('the code that stands in', () => {
     expectClose(asynchronousMeanGap(arrivals, 0.3, normalNoise()), left);
   });
 
+  it('equals asynchronous SGD in a run that is longer than the digits of its order', () => {
+    const arrivals = Array.from({ length: 500 }, (_, k) => k % 6);
+    const o = sum(arrivals.slice(0, 24).map((worker, k) => worker / 6 ** (k + 1)));
+    const loss = scenarios.absoluteValues({ weights: [1], center: [0], start: [1] });
+    const testCase = on(loss, scenarios.gaussian({ sigma2: 1 }), { M: 6, o, eta: 0.3, T: arrivals.length });
+    const { left } = sides(theorems['distributed/async-sgd-arbitrary-delay-convex'], undefined, testCase);
+    expectClose(asynchronousMeanGap(arrivals, 0.3, normalNoise()), left);
+  });
+
   it('equals GRAWA', () => {
     const { curvatures, start } = quadratic;
     const parameters = { eta: 0.1, alpha: 0.05 };

@@ -12,7 +12,8 @@ export default theorem({
   notes:
     'In each iteration some worker m returns a stochastic gradient at the model z_m that it last received. ' +
     'The order is arbitrary but independent of the noise. The claim holds for every constant step size; for ' +
-    'the one in the summary and T >= M it is at most 2 G D sqrt(M/T).',
+    'the one in the summary and T >= M it is at most 2 G D sqrt(M/T). The derivation covers every order, but ' +
+    'the tested ones repeat when the digits of o run out.',
   source: 'mishchenko2022asgd',
   tier: 'core',
 

@@ -1,5 +1,9 @@
-/** Returns a formula for an arbitrary index in 1..count per iteration, encoded in the digits of the parameter o. */
-export const anyOf = (count: string): string => `1 + mod(floor(o*${count}^(k + 1)), ${count})`;
+/**
+ * Returns a formula for an arbitrary index in 1..count per iteration, encoded in the digits of the parameter o. They
+ * repeat before the power exceeds e^36 < 2^53, beyond which float64 has no remainders: after 18 digits in base 6.
+ */
+export const anyOf = (count: string): string =>
+  `1 + mod(floor(o*${count}^(1 + mod(k, floor(36/log(${count} + 1))))), ${count})`;
 
 /**
  * Returns a formula for 1 plus the delay of the gradient with a given number. The first 11 digits of the parameter o
