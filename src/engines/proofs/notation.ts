@@ -270,6 +270,7 @@ export class CoordinateNames {
       if (call) return this.named(call);
       const inTime = attempt(() => this.formulaInTime(name, texts[0]));
       if (inTime) return this.named(grouped(printerOf(this.statement)(inTime)));
+      if (name === 'the constant pi') return this.named('pi');
       if (name === 'the round') return this.named(ROUND.name);
       if (name === 'the position of a term') return this.field.subtract(this.named('j'), ONE);
       const ofRun = this.numberOfRun(name);

@@ -149,6 +149,10 @@ it.each([
   ['0 <= log(h)', {}, false],
   ['cos(k) <= 1', {}, true],
   ['0 <= cos(k)', {}, false],
+  ['3 <= pi', {}, true],
+  ['sqrt(pi) <= 2', {}, true],
+  ['pi <= 3.1', {}, false],
+  ['3.2 <= pi', {}, false],
   ['0 <= (k + 1)^(-h)', {}, true],
   ['(k + 1)^h <= 1', {}, false],
 ])('decides %s', (claim, conclusion, isProved) => {

@@ -203,6 +203,7 @@ export abstract class Evaluator {
   scalar(expr: Expr, env: Environment): Scalar {
     if (!IR.isScalar(expr)) this.unsupported(expr);
     if (expr.op === 'literal') return { number: numeral(expr.digits) };
+    if (expr.op === 'constant' && expr.name === 'pi') return { number: this.pi };
     if (expr.op === 'if') return this.scalar(expr.args[this.holds(expr.args[0], env) ? 1 : 2], env);
     if (expr.op === 'variable' && !isOfRun(expr)) return this.symbol(expr, env);
     if (expr.op === 'norm' && expr.norm === 'euclidean') {
@@ -226,6 +227,14 @@ export abstract class Evaluator {
     const { region } = this;
     if (this.declaresD) reject('the parameter d would be taken for the dimension; rename it');
     return region.symbol('d', [], () => region.add(ONE, region.newCoordinate(intervalOfSign('nonnegative'))));
+  }
+
+  /** The constant pi is any number between 3 and 4. */
+  private get pi(): Fraction {
+    const { region } = this;
+    return region.symbol('the constant pi', [], () =>
+      region.add(numeral('3'), region.newCoordinate({ kind: 'unit', has0: false, has1: false })),
+    );
   }
 
   private get declaresD(): boolean {
