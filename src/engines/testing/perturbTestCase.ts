@@ -30,6 +30,7 @@ import {
   type TheoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
 import { scenarioNamed } from '../../model/simulation/registry.js';
+import { overflowCount } from '../../numerics/overflow.js';
 import { pow } from '../../numerics/pow.js';
 import type { Stream } from '../../numerics/random.js';
 
@@ -94,17 +95,22 @@ const SKIPPED_ERRORS = [
   MissingSamplingBound,
 ];
 
+const isOfFormula = (error: unknown): error is Error =>
+  error instanceof DefinitionError || error instanceof FormulaError;
+
 /**
- * Returns undefined if a test case turns out to be unsupported or invalid, so that a search can skip it. Other errors
- * propagate.
+ * Returns undefined if a test case turns out to be unsupported or invalid, or if a formula fails after an overflow, so
+ * that a search can skip it. Other errors propagate.
  *
  * @param otherwise - Computes another result for such a test case.
  */
 export function attempt<T>(make: () => T | undefined, otherwise?: (error: Error) => T): T | undefined {
+  const overflows = overflowCount();
   try {
     return make();
   } catch (error) {
-    if (SKIPPED_ERRORS.some((kind) => error instanceof kind)) return otherwise?.(error as Error);
+    const isOverflow = isOfFormula(error) && overflowCount() > overflows;
+    if (isOverflow || SKIPPED_ERRORS.some((kind) => error instanceof kind)) return otherwise?.(error as Error);
     throw error;
   }
 }
@@ -114,7 +120,7 @@ export function attemptFarOut<T>(make: () => T | undefined, otherwise?: (error: 
   try {
     return attempt(make, otherwise);
   } catch (error) {
-    if (error instanceof DefinitionError || error instanceof FormulaError) return otherwise?.(error);
+    if (isOfFormula(error)) return otherwise?.(error);
     throw error;
   }
 }

@@ -1,6 +1,7 @@
 /** The built-in scalar functions, with their unit rules and their implementations in any arithmetic. */
 
 import type { Arithmetic } from '../../numerics/arithmetic.js';
+import { noteOverflow } from '../../numerics/overflow.js';
 
 /** The value of a function or an operator in any arithmetic. */
 export type Apply = <N>(A: Arithmetic<N>, ...args: N[]) => N;
@@ -11,6 +12,12 @@ const pick = (sign: 1 | -1): Apply => {
         A.extreme?.(sign, best, a) ??
         (sign * (A.order ? A.order(a, best) : A.compare(a, best)) > 0 || Number.isNaN(A.toNumber(a)) ? a : best),
     );
+};
+
+/** Above 2^53, float64 has lost the last digits of an integer, which determine its remainder. */
+const remainder: Apply = (A, a, b) => {
+  if (typeof a === 'number' && Math.abs(a) > Number.MAX_SAFE_INTEGER) noteOverflow();
+  return A.sub(a!, A.mul(b!, A.floor(A.div(a!, b!))));
 };
 
 /** x log(x/y), with 0 log 0 = 0. */
@@ -81,7 +88,7 @@ export const functions = {
     means: 'what division by the second leaves of the first',
     arity: 2,
     unit: 'pure',
-    apply: (A, a, b) => A.sub(a!, A.mul(b!, A.floor(A.div(a!, b!)))),
+    apply: remainder,
   },
   nu2: { means: 'how often 2 divides an integer', arity: 1, unit: 'pure', apply: exponentOfTwo },
   /** Relative entropy of two Bernoulli laws, kl(p, q) = p log(p/q) + (1-p) log((1-p)/(1-q)). */

@@ -3,7 +3,8 @@
  *
  * A theorem about data is an inequality on given arrays, without a method. The random tests use only small arrays. Here
  * the sizes are doubled, and the arrays are filled with simple patterns, such as all ones or the identity, and with
- * a piecewise geometric sequence that a local search tunes.
+ * a piecewise geometric sequence that a local search tunes. A test case that gives no comparison, as after an overflow,
+ * is skipped and counted.
  */
 import { abortingAfter, isOutOfWork, workDone } from '../../../common/work.js';
 import type { Claim } from '../../../model/definitions/claim.js';
@@ -92,6 +93,7 @@ class LargeDataSearch {
   private objective: SearchObjective;
   private readonly maxIntegers: Record<string, number> = {};
   private evaluations = 0;
+  private skipped = 0;
   private maxRatio?: number;
   private bestSegments: SegmentExponents = Object.fromEntries(Object.keys(SEGMENT_FIELDS).map((name) => [name, 0]));
 
@@ -119,13 +121,14 @@ class LargeDataSearch {
       whyUndecided: this.objective.open.get(0),
       lateRatio: 0,
       maxRatio: this.maxRatio,
-      evaluations: this.evaluations,
+      evaluations: this.evaluations - this.skipped,
+      skipped: this.skipped,
       sizes: { maxIterations: 0, maxIntegers },
     };
   }
 
   private newObjective(): SearchObjective {
-    const options = { work: WORK, middle: Number.POSITIVE_INFINITY, samples: true, random: this.random };
+    const options = { work: WORK, middle: Infinity, samples: true, random: this.random, skipsOverflow: true };
     return new SearchObjective(this.runner, [{ index: 0, claim: this.claim }], options);
   }
 
@@ -205,6 +208,7 @@ class LargeDataSearch {
   private measure(testCase: TestCase): number | undefined {
     this.evaluations++;
     const [result] = this.objective.measure(testCase);
+    if (!result && !this.isRefuted) this.skipped++;
     for (const [name, value] of Object.entries(result ? this.underTest.theorem.counts!(testCase.instance.own) : {}))
       this.maxIntegers[name] = Math.max(value, this.maxIntegers[name] ?? value);
     // The objective returns no ratio for an excess.
@@ -223,7 +227,7 @@ class LargeDataSearch {
       if (!abortingAfter(MAX.work, () => attempt(() => prepared.run(seededStreams('count', this.underTest.seedName)))))
         break;
       const work = workDone() - before;
-      return this.runner.isRandom(testCase) ? work * PILOT_SAMPLE : work;
+      return attempt(() => this.runner.isRandom(testCase)) ? work * PILOT_SAMPLE : work;
     }
     return Number.POSITIVE_INFINITY;
   }
