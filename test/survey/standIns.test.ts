@@ -1,6 +1,6 @@
 /** Some figures run faster or more general code than their theorem's method. These tests compare the two. */
 
-import { describe, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import {
   adjacentLeaderNodes,
   contractionFactor,
@@ -10,10 +10,11 @@ import {
 import { localEntropyCurvature } from '../../scenarios/survey/shared/localEntropy.js';
 import { asynchronousMeanGap, grawaGradients } from '../../scenarios/survey/shared/workers.js';
 import { on } from '../../src/index.js';
-import { meanVector, rows, sum, tabulate } from '../../src/math.js';
+import { addScaled, dot, meanVector, rows, sum, tabulate } from '../../src/math.js';
 import { metropolis } from '../../src/model/problems/functions/mixingMatrix.js';
 import * as scenarios from '../../src/scenarios.js';
 import { smoothed } from '../../theorems/sharpness/local-entropy-curvature.js';
+import { minimizer } from '../../theorems/stability/shared/minimizer.js';
 import { expectClose, normalNoise, sides } from '../support/claimSides.js';
 import { library } from '../support/library.js';
 
@@ -99,5 +100,24 @@ describe('the code that stands in', () => {
     const centers = tabulate(5, () => [0, 0]);
     const nodes = nth(adjacentLeaderNodes({ weights, centers, eta: 0.1, omega: 0.2, noise: normalNoise() }), 6);
     expectClose(sum(meanVector(nodes).map((x) => x * x)) / 2, left);
+  });
+});
+
+describe('the ellipsoid method that stands in for empirical risk minimization', () => {
+  // The minimizer of |<a, w> + 12| + mu |w|^2/2 is a multiple of a: the kink, unless the penalty stops it before.
+  const a = [2, 2, 2];
+
+  it.each([0.01, 0.0100001, 0.1, 0.5, 2, 10])('finds the minimizer if all subgradients are parallel, mu = %s', (mu) => {
+    const residual = (w: readonly number[]): number => dot(a, w) + 12;
+    const found = minimizer(
+      {
+        mu,
+        value: (w) => Math.abs(residual(w)) + (mu * dot(w, w)) / 2,
+        slope: (w) => addScaled(addScaled([0, 0, 0], mu, w), Math.sign(residual(w)), a),
+      },
+      3,
+      (2 * Math.sqrt(12)) / mu,
+    );
+    for (const entry of found) expect(entry).toBeCloseTo(-2 * Math.min(1, 1 / mu), 3);
   });
 });

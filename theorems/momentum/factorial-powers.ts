@@ -16,9 +16,42 @@ export default theorem({
   ],
   where: ['eta > 0', 's ∈ 1..2'],
   symbols: { eta: 'scale of the step sizes [X^2/F]', s: 'offset in the averaging weight 1/(k + s) [1]' },
-  claim: 'gap <= (R^2/eta + 2*eta*G^2)/2*p*(k + 1/2)/(k + 1) when s == 2',
-  standing:
-    'derived: For s = 2, x is the mean of the points z, so (k + 1) gap is at most their linear regret R^2/(2 eta p_k) + eta G^2 (p_0 + ... + p_k)/2. This sum is 2 (k + 1) p_{k+1}, and (k + 1/2) p_k^2 >= 1.',
+  claims: {
+    gap: {
+      claim: 'gap <= (R^2/(2*eta*p) + eta*G^2*p*(k + 1/2))/(k + 1) when s == 2',
+      proof: {
+        feasible: ['x', 'z'],
+        state: ['p > 0'],
+        invariant: '(k + 1)*gap - <∇f(x), z - x*> + |z - x*|^2/(2*eta*p) <= R^2/(2*eta*p) + eta*G^2*k*p',
+        start: { 'convex(x, x*)': '1', 'diameter(x, x*)': '1/(2*eta*p)' },
+        step: {
+          'convex(x+, x*)': '1',
+          'convex(x+, x)': 'k + 1',
+          'convex@h(z+, x*)': '1/(eta*p)',
+          'lipschitz(x)': 'eta*p/2',
+          'diameter(z+, x*)': '1/(2*eta*p*(2*k + 1))',
+        },
+        conclusion: { scale: 'k + 1', 'lipschitz(x)': 'eta*p/2' },
+      },
+      mutants: {
+        '(R^2/eta + 2*eta*G^2)/4*p*(k + 1/2)/(k + 1)': {
+          counterexample: on(absoluteDeviationsOnBox({ rows: [[1]], below: 0.1, above: 9.9, start: [-1] }), {
+            eta: 7.07,
+            s: 2,
+            T: 1,
+          }),
+          reason: 'halves the printed bound',
+        },
+      },
+    },
+    stepSizes: {
+      claim: '1/p <= p*(k + 1/2)',
+      summary: 'the inequality that turns the first claim into the printed bound for s = 2',
+      standing:
+        'derived: Each iteration multiplies (k + 1/2) p^2 by 1 - 1/(2k + 2)^2. So it decreases, and by the product of Wallis its limit is 1.',
+      mutants: { 'p*(k + 1/4)': 'replaces 1/2 by 1/4, for which the product increases to 1' },
+    },
+  },
   falseClaims: {
     'gap <= (R^2/eta + 2*eta*G^2)/2*p*(k + 1/2)/(k + 1) when s == 1': {
       source: 'defazio2021, Theorem 2',
@@ -37,7 +70,7 @@ export default theorem({
         correction:
           'There are two slips. The proof (Theorem 9 of the supplement) has c_k = 1/(k + 1), where the statement ' +
           'has c_{k+1}. It also uses R as a bound on the distances to the minimizer. With s = 2 and the diameter, ' +
-          'the bound holds:',
+          'the printed bound holds. Since 1/p ≤ p (k + 1/2), it follows from this sharper one:',
         consequence: 'Both slips affect only an index or a constant. The order 1/√k survives.',
       },
     },
@@ -52,14 +85,4 @@ export default theorem({
     s: 1,
     T: 1,
   }),
-  mutants: {
-    '(R^2/eta + 2*eta*G^2)/4*p*(k + 1/2)/(k + 1)': {
-      counterexample: on(absoluteDeviationsOnBox({ rows: [[1]], below: 0.1, above: 9.9, start: [-1] }), {
-        eta: 7.07,
-        s: 2,
-        T: 1,
-      }),
-      reason: 'halves the bound',
-    },
-  },
 });
