@@ -7,7 +7,6 @@ export const checksum = (content: string | Uint8Array): string =>
 
 const COMMENTS = {
   markup: (text: string) => `<!-- ${text} -->`,
-  typescript: (text: string) => `// ${text}`,
   lean: (text: string) => `-- ${text}`,
 };
 type Syntax = keyof typeof COMMENTS;

@@ -108,15 +108,14 @@ function findMethodArgument(args: readonly string[]): string | undefined {
   });
 }
 
-/** Formats a theorem from the command line or from a paper as command-line arguments. */
-export function formatArguments({
+/** Formats a theorem from the command line as command-line arguments. */
+function formatArguments({
   original,
   assumes = [],
   method = original,
   parameters = {},
   where = [],
-  claim,
-  claims = {},
+  claim = '',
   strict,
 }: InlineJson): string {
   const conditions = Object.values(where);
@@ -129,12 +128,7 @@ export function formatArguments({
     ...(conditions.length > 0 ? ['--where', ...conditions.map(quote)] : []),
     ...(strict ? ['--strict'] : []),
     '--claim',
-    quote(
-      claim ??
-        Object.values(claims)
-          .map((named) => named.claim)
-          .join(' and '),
-    ),
+    quote(claim),
   ].join(' ');
 }
 

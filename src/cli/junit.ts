@@ -28,7 +28,7 @@ export interface JUnitCase {
   /** What a passed test prints. */
   readonly output?: string;
   readonly reason?: {
-    readonly kind: 'failure' | 'error' | 'skipped';
+    readonly kind: 'failure' | 'error';
     readonly message: string;
     readonly text?: string;
   };
@@ -46,7 +46,7 @@ export async function withJUnitReport(
   if (path === undefined) return command(cases);
   expectWritable(path);
   const ensureFailure = (kind: 'failure' | 'error', message: string): void => {
-    if (cases.every(({ reason }) => !reason || reason.kind === 'skipped')) cases.push(caseOfRun({ kind, message }));
+    if (cases.every(({ reason }) => !reason)) cases.push(caseOfRun({ kind, message }));
   };
   try {
     const status = await command(cases);
@@ -78,7 +78,7 @@ function junitFile(all: readonly JUnitCase[]): string {
   });
   const count = (kind: string): number => all.filter(({ reason }) => reason?.kind === kind).length;
   const seconds = all.reduce((sum, testCase) => sum + testCase.seconds, 0);
-  const totals = `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}" time="${seconds.toFixed(3)}"`;
+  const totals = `tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="0" time="${seconds.toFixed(3)}"`;
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<testsuites ${totals}>`,

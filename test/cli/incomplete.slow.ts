@@ -2,9 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { read } from '../docs/pages.js';
 import { IS_POSIX } from '../support/platform.js';
-import { boundlab, emptyFolder, start, writeText } from './boundlab.js';
+import { boundlab, emptyFolder, start } from './boundlab.js';
 
 it
   .runIf(IS_POSIX)
@@ -13,12 +12,10 @@ it
     'check gd/* --quick',
     'check gd/pl-linear --quick --seeds 1000',
     'check gd/pl-linear --evaluations 1000000',
-    'check paper.tex',
     'prove gd/*',
     'report gd/*',
   ])('%s says INCOMPLETE after a signal', async (command) => {
   const folder = emptyFolder();
-  writeText(folder, 'paper.tex', read('test/cli/papers/momentum.tex'));
   const { process: child, ended } = start([...command.split(' '), '--workers', '1'], folder);
   // The first line of progress.
   child.stderr?.once('data', () => child.kill('SIGINT'));

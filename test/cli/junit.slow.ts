@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { boundlab, emptyFolder, writeText } from './boundlab.js';
+import { withJUnitReport } from '../../src/cli/junit.js';
+import { boundlab, emptyFolder } from './boundlab.js';
 
 async function checkWithReport(args: string[]) {
   const folder = emptyFolder();
-  writeText(folder, 'paper.tex', '\\begin{theorem}\\label{plain} $1 \\le 2$. \\end{theorem}');
   const ended = await boundlab(['check', ...args, '--quick', '--workers', '1', '--junit', 'report.xml'], folder);
   return { ...ended, xml: readFileSync(join(folder, 'report.xml'), 'utf8') };
 }
@@ -18,10 +18,15 @@ it.each([
     3,
     '<failure message="INCONCLUSIVE',
   ],
-  ['a paper without annotations', ['paper.tex'], 3, '<failure message="exit status 3'],
   ['a missing file', ['./missing.ts'], 2, '<error message='],
 ])('reports %s', async (_, args, status, element) => {
   expect(await checkWithReport(args)).toMatchObject({ status, xml: expect.stringContaining(element) });
+});
+
+it('reports an exit status that no test case explains', async () => {
+  const path = join(emptyFolder(), 'report.xml');
+  await withJUnitReport(path, () => Promise.resolve(3));
+  expect(readFileSync(path, 'utf8')).toContain('<failure message="exit status 3');
 });
 
 it('passes with discarded comparisons, and prints their number', async () => {

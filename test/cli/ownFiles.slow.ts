@@ -2,7 +2,6 @@
 import { mkdirSync, readdirSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { exampleFiles } from '../docs/pages.js';
 import { boundlab, CHEAP_THEOREM, emptyFolder, writeText } from './boundlab.js';
 
 const GD = 'gd/pl-linear';
@@ -10,7 +9,6 @@ const QUICK = '--quick --workers 1';
 
 function project() {
   const folder = emptyFolder();
-  writeText(folder, 'paper.tex', exampleFiles('latex').find(({ name }) => name === 'paper.tex')!.text);
   writeText(folder, 'cheap.ts', CHEAP_THEOREM);
   return {
     folder,
@@ -20,7 +18,6 @@ function project() {
 }
 
 it.each([
-  [`check paper.tex ${QUICK} --write src`, 'src/thm-gd.ts'],
   [`check cheap.ts ${QUICK} --out results`, 'results/cheap.json'],
   [`run ${GD} --plot index.html`, 'index.html'],
   [`run ${GD} --plot a.svg`, 'a.svg'],

@@ -13,7 +13,7 @@ it('matches the packages of the current build', () => {
 });
 
 const DIRECT = ['ml-matrix', 'fast-check', 'minisearch', 'katex', 'preact', '@babel/parser'];
-const INDIRECT = ['pure-rand', 'vfile', 'typed-function'];
+const INDIRECT = ['pure-rand', 'typed-function'];
 const PREBUILT = ['mathjs'];
 
 it.each([...DIRECT, ...INDIRECT, ...PREBUILT])('has the license text of %s', (name) => {

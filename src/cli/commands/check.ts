@@ -21,7 +21,7 @@ import { checkSeeds } from '../seeds.js';
 import { selectTheorem } from '../singleTheorem.js';
 import { stderr, stdout } from '../streams.js';
 import { printIncomplete } from '../taskRunner.js';
-import { EXIT, UsageError } from '../usage.js';
+import { EXIT } from '../usage.js';
 import { search, searchFurther } from './search.js';
 
 export interface CheckPlanOptions {
@@ -49,36 +49,13 @@ interface Options extends CheckPlanOptions, InlineOptions {
   readonly quiet?: boolean;
   readonly budget?: number;
   readonly evaluations?: number;
-  readonly write?: string;
 }
-
-const NOT_FOR_PAPERS: Readonly<Record<string, string>> = {
-  seeds: '--seeds',
-  randomSeeds: '--random-seeds',
-  shard: '--shard',
-  budget: '--budget',
-  evaluations: '--evaluations',
-};
 
 /** Checks the selected theorems (default: the entire handbook), and validates the scenarios in the user's files. */
 export const check = (args: string[], options: Options): Promise<number> =>
   withJUnitReport(options.junit, (cases) => checkArguments(args, options, cases));
 
 async function checkArguments(args: string[], options: Options, cases: JUnitCase[]): Promise<number> {
-  const isPaper = (argument: string): boolean => argument.endsWith('.tex');
-  if (args.some(isPaper)) {
-    const other = args.find((argument) => !isPaper(argument));
-    const flag = Object.keys(NOT_FOR_PAPERS).find((name) => options[name as keyof Options] !== undefined);
-    if (other ?? flag)
-      throw new UsageError({
-        where: other ?? NOT_FOR_PAPERS[flag!],
-        problem: 'this cannot be combined with a .tex file',
-        advice: 'Write the statements as theorem files with --write FOLDER, and check those.',
-      });
-    return (await import('./paper.js')).checkPapers(args, options, cases);
-  }
-  if (options.write !== undefined)
-    throw new UsageError({ where: '--write', problem: 'this flag requires a .tex file' });
   if (options.evaluations !== undefined) return search(args, options);
   const started = performance.now();
   const plot = options.plot === undefined ? undefined : await verdictPlotter(options.plot);

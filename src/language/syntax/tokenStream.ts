@@ -42,8 +42,7 @@ export function tokenize(source: Source, isMultiline = false): readonly Token[] 
   const plain = isMultiline ? source.text : source.text.replaceAll('\n', ' ');
   const tokens = (lexed(plain).tokens ??= tokensOf(plain, (expected, { from, to }) => {
     const text = source.text.slice(from, to);
-    const hint =
-      'boundlab reads a subset of LaTeX. A macro of your own needs its definition in the paper that you check.';
+    const hint = 'boundlab reads a subset of LaTeX. Replace a macro of your own by its definition.';
     if (expected === 'a command')
       return fail({ source, from, to }, `the command ${text} is not supported`, ownValue(INSTEAD, text) ?? hint);
     const problem = expected === 'a character' ? 'part of the formula language' : expected;

@@ -101,3 +101,10 @@ it('searches for a counterexample to an equation in a quick check', () => {
   });
   expect(verdict.stages.search).toBe('holds');
 });
+
+it('lists a term that is 0 in every test', () => {
+  const method = 'g_t = ∇f(x_t; ξ_t); x_{t+1} = x_t - g_t/L';
+  const bias = '|E_t[g_t] - ∇f(x_t)|/L';
+  const claim = `|x_{t+1}| <= 2*|x_t| + 3*|g_t|/L + ${bias}`;
+  expect(verdictOf({ assumes: ['smooth(L)', ...NOISE], method, claim }).claims[0].zeroTerms).toEqual([bias]);
+});
