@@ -1,9 +1,27 @@
 /** D-PSGD: the theorem and the experiment of each cell, and the ablation. */
 
 import { type MethodRow, on } from 'boundlab';
-import { coordinateSigns, noNoise, pair, splitDented, tiltedLopsidedSquares, uniformRing } from 'boundlab/scenarios';
+import {
+  coordinateSigns,
+  noNoise,
+  pair,
+  splitDented,
+  tiltedDented,
+  tiltedLopsidedSquares,
+  unevenSigns,
+  uniformRing,
+} from 'boundlab/scenarios';
 import { faintNoise, lazyClique, ring, scaledNoise, unequal } from './shared/problems.js';
 import { againstExamples, againstNT, againstT, upTo } from './shared/sweeps.js';
+
+/**
+ * Two coordinates settle in all fitted runs, and the third stays in its concave part. With many scales, the decrease of f
+ * would grow like log T, and the exponent would lag by almost the whole tolerance.
+ */
+const threeScales = on(
+  tiltedDented({ d: 3, spread: 2000, start: 1, n: 2, tilt: 0.2 }),
+  unevenSigns({ size: 1, spread: 2000 }),
+);
 
 export default {
   name: 'D-PSGD',
@@ -55,7 +73,7 @@ export default {
       variant: 'only T varied',
       improvesOn: 'one worker',
       rate: {
-        on: ({ T }) => on(unequal.nonConvex(2), scaledNoise(4), lazyClique(2), { eta: 0.45 / Math.sqrt(T) }),
+        on: ({ T }) => on(threeScales, lazyClique(2), { eta: 0.6 / Math.sqrt(T) }),
         ...againstT(2048, 65_536),
         points: 4,
         runs: 2,

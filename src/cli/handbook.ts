@@ -10,7 +10,7 @@ import { FileError, systemReason } from '../common/fileError.js';
 export const INDEX_PATH = fileURLToPath(new URL('../handbook.json', import.meta.url));
 export const INDEX_WRITER = fileURLToPath(new URL('../cli/writeIndex.js', import.meta.url));
 
-/** Writes the index if it is missing, which happens only in a clone. This parses all theorems. */
+/** Writes the index if it is missing, which happens only after an edit of the handbook. This parses all theorems. */
 export function ensureIndex(): void {
   // The program that writes it exists only in the bundle.
   if (!existsSync(INDEX_PATH) && existsSync(INDEX_WRITER))

@@ -15,6 +15,10 @@ describe('shardCommand', () => {
     });
   });
 
+  it('passes --full on to the shards of a survey', () => {
+    expect(shardCommand(['survey'], { ...defaults, full: true }).command).toEqual(['survey', '--full']);
+  });
+
   it('rejects an option of another command', () => {
     expect(() => shardCommand(['check'], { ...defaults, claimIndex: 0 })).toThrow('--claim-index');
   });

@@ -133,6 +133,19 @@ it('marks a cell as failed in the overview if only its property test fails', () 
   expect(text).toMatch(/^SGD +… 1\/k +… 1\/√T +✗ 1\/k /m);
 });
 
+it('prints a row of the overview when its tasks have ended, and says what a quick run omits', () => {
+  let text = '';
+  const stream = { write: (part: string) => (text += part) };
+  writingTo({ stdout: stream, stderr: stream }, () => {
+    const report = new SurveyReport(selectRows([]), false, true);
+    report.add({ id: 'rates/gd', entries: [cell('gd', 'convex', sublinear)] } as unknown as SurveyResult);
+    report.printRows(new Set(['rates/sgd']));
+    expect(text).toMatch(/^ +str\.conv.*\nGD .*✓ 1\/k.*\n$/);
+    report.finish(0);
+  });
+  expect(text).toMatch(/^Omitted +the findings and the searches/m);
+});
+
 it('prints 80 columns into a file', () => {
   expect(print(ROWS, PASSED)).toEqual(print(ROWS, PASSED, { columns: 80 }));
 });

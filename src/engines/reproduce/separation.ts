@@ -43,6 +43,10 @@ export function compareWithBound(
   const resolution = spec.stepsTo ? 0 : CURVE_RESOLUTION * Math.max(initial, ...sizes);
   const at = (i: number): string => `at ${spec.against ?? swept} = ${short(points[i].x)}`;
   const values = (i: number): string => `${short(points[i].measured)}, but the bound is ${short(points[i].bound)}`;
+  const describe = (i: number): string =>
+    spec.stepsTo && Number.isNaN(points[i].measured)
+      ? `${at(i)} a run misses the target, which the bound reaches in ${short(points[i].bound)} steps`
+      : `${at(i)} the measured value is ${values(i)}`;
   const isEquality = claim.is === '=';
   const sides = samples.map((runs) => (isEquality ? [runs, mirrored(runs)] : [runs]));
   const findPoint = (test: (runs: Samples) => boolean): number =>
@@ -50,13 +54,13 @@ export function compareWithBound(
 
   const exceeded = findPoint((runs) => exceedsBound(runs, statistic));
   if (exceeded >= 0) {
-    const reason = `${at(exceeded)} the measured value is ${values(exceeded)}; boundlab check searches for a counterexample`;
+    const reason = `${describe(exceeded)}; boundlab check searches for a counterexample`;
     const needsMoreRuns = statistic.kind !== 'every-run' && samples[0].length > 1;
     return { points, resolution, objection: { status: 'bound exceeded', reason }, needsMoreRuns };
   }
   const diverged = points.findIndex(({ measured, bound }) => measured === Infinity && Number.isFinite(bound));
   if (diverged >= 0 && claim.is !== '>=') {
-    const reason = `the method diverges: ${at(diverged)} the measured value is ${values(diverged)}`;
+    const reason = `the method diverges: ${describe(diverged)}`;
     return {
       points,
       resolution,
@@ -65,8 +69,7 @@ export function compareWithBound(
     };
   }
   const missing = points.findIndex(({ measured, bound }) => !Number.isFinite(measured) || !Number.isFinite(bound));
-  if (missing >= 0)
-    return { points, resolution, objection: inconclusive(`${at(missing)} the measured value is ${values(missing)}`) };
+  if (missing >= 0) return { points, resolution, objection: inconclusive(describe(missing)) };
   const undecided = findPoint((runs) => isSuspect(runs, statistic));
   if (undecided < 0) return { points, resolution };
   const objection = inconclusive(`${at(undecided)} the runs give ${values(undecided)}; use more runs`);

@@ -52,6 +52,14 @@ it('counts the iterations that the run and the bound need to reach a target', ()
   for (const { x, measured, bound } of points) expect([measured, bound]).toEqual([stepsWith(x), stepsWith(x / 2)]);
 });
 
+it('ends a sweep at the first point that misses its target', () => {
+  const stalling = 'x+ = x - (h if h > 0.3 else 0)*∇f(x)/L';
+  const sweep = { on: PARABOLA, sweep: { h: [0.8, 0.05] }, points: 5, stepsTo: 0.1 } as const;
+  const { status, points } = measure(stalling, 'dist <= (1 - h/2)^k*D', sweep);
+  expect(status).toBe('bound exceeded');
+  expect(points.map(({ measured }) => measured)).toEqual([2, 5, null]);
+});
+
 it('exposes a finished sum that is divided by k', () => {
   const { caveat } = measure(GEOMETRIC, 'meanGradSquared <= 2*L*Delta/k when k >= 1');
   expect(caveat).toBe('the control "stopped at k = 10" has the same slope');
