@@ -12,6 +12,14 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
+  release-suite:
+    runs-on: ubuntu-latest
+    container: node:20-bookworm
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v4
+      - run: .ci/run release
+
   archives:
     runs-on: ubuntu-latest
     container: node:20-bookworm
@@ -25,7 +33,7 @@ jobs:
         with: { name: release, path: release }
 
   draft:
-    needs: [test, archives]
+    needs: [test, release-suite, archives]
     runs-on: ubuntu-latest
     permissions:
       contents: write

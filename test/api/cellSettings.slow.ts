@@ -10,7 +10,7 @@ import type { Reproduction } from '../../src/engines/reproduce/reproduction.js';
 import { shortValue } from '../../src/engines/reproduce/setting.js';
 import { Problem } from '../../src/index.js';
 import { library } from '../support/library.js';
-import { oneIn } from '../support/nightly.js';
+import { oneIn } from '../support/tiers.js';
 
 type Values = Record<string, number | string>;
 

@@ -9,7 +9,7 @@ import * as fc from 'fast-check';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../cli/boundlab.js';
-import { oneIn } from '../support/nightly.js';
+import { oneIn } from '../support/tiers.js';
 import { ENTRY_POINTS, examplesOf, options, pathOf, program } from './publicApi.js';
 
 /** These examples need PyTorch or a Jupyter kernel, so they are only type-checked. */

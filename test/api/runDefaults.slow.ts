@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import type { ComposedInstance } from '../../src/model/simulation/prepareTestCase.js';
 import { library } from '../support/library.js';
-import { oneIn } from '../support/nightly.js';
+import { oneIn } from '../support/tiers.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 

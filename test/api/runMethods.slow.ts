@@ -14,7 +14,7 @@ import {
 } from '../../src/index.js';
 import { textsOf } from '../../src/model/problems/assumption.js';
 import { isOfFamily } from '../../src/model/simulation/hypotheses.js';
-import { oneIn } from '../support/nightly.js';
+import { oneIn } from '../support/tiers.js';
 
 it.each(oneIn(4, builtins('scenarios'), ({ name }) => name))('accepts the listed scenario $name', ({ name }) => {
   const { axis } = library.scenarios[name];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import { theorems } from '../../theorems/index.generated.js';
-import { oneIn } from '../support/nightly.js';
 import { series } from '../support/series.js';
+import { oneIn } from '../support/tiers.js';
 
 const FIXED = 'gd/convex-last-iterate-exact';
 const EXACT = 'sgd/strongly-convex-additive-noise';

@@ -5,14 +5,14 @@ import { COMMANDS } from '../../src/cli/commandTable.js';
 import { read } from '../docs/pages.js';
 import { IS_POSIX } from '../support/platform.js';
 import { boundlab } from './boundlab.js';
-import { ExampleFolder, expectedStatus, HELP_EXAMPLES, PAGES } from './examples.js';
+import { ExampleFolder, expectedStatus, HELP_EXAMPLES, PAGES, withoutLongSearch } from './examples.js';
 
 const folder = new ExampleFolder();
 
 describe.runIf(IS_POSIX)('the examples of --help', () => {
-  // everyExample.slow.ts runs the other examples, mostly in the test process.
+  // everyExample.release.ts runs the other examples, mostly in the test process.
   it.each(HELP_EXAMPLES.flatMap(([first]) => first ?? []))('boundlab %s', { timeout: 120_000 }, (line) => {
-    expect(folder.shell(`boundlab ${line}`)).toMatchObject({
+    expect(folder.shell(`boundlab ${withoutLongSearch(line)}`)).toMatchObject({
       status: expectedStatus(line),
       stderr: expect.not.stringContaining('    at '),
     });

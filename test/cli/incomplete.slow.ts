@@ -3,18 +3,21 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { IS_POSIX } from '../support/platform.js';
+import { oneIn } from '../support/tiers.js';
 import { boundlab, emptyFolder, start } from './boundlab.js';
 
 it
   .runIf(IS_POSIX)
-  .each([
-    'survey gd momentum',
-    'check gd/* --quick',
-    'check gd/pl-linear --quick --seeds 1000',
-    'check gd/pl-linear --evaluations 1000000',
-    'prove gd/*',
-    'report gd/*',
-  ])('%s says INCOMPLETE after a signal', async (command) => {
+  .each(
+    oneIn(3, [
+      'survey gd momentum',
+      'check gd/* --quick',
+      'check gd/pl-linear --quick --seeds 1000',
+      'check gd/pl-linear --evaluations 1000000',
+      'prove gd/*',
+      'report gd/*',
+    ]),
+  )('%s says INCOMPLETE after a signal', async (command) => {
   const folder = emptyFolder();
   const { process: child, ended } = start([...command.split(' '), '--workers', '1'], folder);
   // The first line of progress.

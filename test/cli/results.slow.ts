@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { boundlab, emptyFolder, start, writeTheorem } from './boundlab.js';
+import { boundlab, CHEAP_THEOREM, emptyFolder, start, writeText } from './boundlab.js';
 
 const IDS = ['gd/pl-linear', 'gd/convex-last-iterate-exact', 'model-compression/stochastic-rounding'];
 const sorted = (text: string): string[] =>
@@ -17,7 +17,7 @@ const resultFiles = (folder: string): string[] => readdirSync(folder).filter((na
 describe('boundlab check --out', () => {
   it('saves each verdict, reuses it, and recomputes it after the theorem file changes', async () => {
     const folder = emptyFolder();
-    const path = writeTheorem(folder, 'mine');
+    const path = writeText(folder, 'mine.ts', CHEAP_THEOREM);
     const args = ['check', path, IDS[0], '--out', 'results'];
     const first = await boundlab(args, folder);
     expect(first).toMatchObject({ status: 0, stderr: expect.stringContaining('[2/2]') });
@@ -26,7 +26,7 @@ describe('boundlab check --out', () => {
     const again = await boundlab(args, folder);
     expect(again).toMatchObject({ status: 0, stderr: '2 of 2 verdicts are in results already.\n' });
 
-    writeTheorem(folder, 'mine', [['L*D^2 / (4*k*h + 2)', 'L*D^2 / (4*k*h + 2.5)']]);
+    writeText(folder, 'mine.ts', CHEAP_THEOREM.replace('<= a', '<= a/2'));
     expect(await boundlab(args, folder)).toMatchObject({ status: 1, stderr: expect.stringContaining('[2/2]') });
   });
 
@@ -70,7 +70,7 @@ describe('boundlab check --out', () => {
 
   it('stops on a signal, saves the finished verdicts, and explains how to resume', async () => {
     const folder = emptyFolder();
-    const { process, ended } = start(['check', '--out', 'results', '--workers', '1'], folder);
+    const { process, ended } = start(['check', 'gd/*', '--out', 'results', '--workers', '1'], folder);
     const out = join(folder, 'results');
     const finished = (): number => {
       try {

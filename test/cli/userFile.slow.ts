@@ -202,7 +202,7 @@ describe('a scenario in a file', () => {
   it('is validated, and used to test the theorems that are named with it', async () => {
     const folder = emptyFolder();
     const path = writeText(folder, 'valley.ts', SCENARIO);
-    const ended = await boundlab(['check', path, 'gd/pl-linear', '--json', '--quiet'], folder);
+    const ended = await boundlab(['check', path, 'gd/pl-linear', '--quick', '--json', '--quiet'], folder);
     expect(ended.status).toBe(0);
     const [audit, verdict] = jsonLines<{ scenarios: { name: string }[] }>(ended);
     expect(audit).toMatchObject({ schema: 'boundlab/audit@1', scenario: 'steep-valley', verdict: 'holds' });

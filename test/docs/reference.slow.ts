@@ -4,25 +4,32 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { generatedPage } from '../../docs/.vitepress/generatedPages.js';
+import { writeCommittedPages } from '../../scripts/site/referencePages.js';
 import { emptyFolder } from '../cli/boundlab.js';
 import { isCommitted, isGenerated, listedPages, ROOT, read, SITE_PAGES } from './pages.js';
 
 const ADVICE = 'Run npm run update -- reference, and commit the result.';
 
-it('has the current generated pages in docs/reference', { timeout: 300_000 }, () => {
+it('has the current generated pages in docs/reference', () => {
   const folder = emptyFolder();
-  // TypeDoc's anchors depend on the locale, so `npm run docs` sets it too.
-  const env = { ...process.env, LC_ALL: 'C' };
-  execFileSync(process.execPath, ['--import', 'tsx', 'scripts/site/reference.ts', folder], { cwd: ROOT, env });
-  const written = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'));
-  const names = written.filter((name) => isCommitted(`docs/reference/${name}`));
-  const ignored = written.filter((name) => !names.includes(name)).map((name) => `/reference/${name}`);
-  const linked = listedPages().flatMap((path) => generatedPage(path) ?? []);
-  expect(linked.sort(), 'docs/index.md must link to the source of each ignored page.').toEqual(ignored.sort());
+  writeCommittedPages(folder);
+  const names = readdirSync(folder);
   const committed = SITE_PAGES.filter((path) => isGenerated(read(path)));
   expect(committed, ADVICE).toEqual(names.map((name) => `docs/reference/${name}`).sort());
   for (const name of names)
     expect
       .soft(read(`docs/reference/${name}`), `${name} is out of date. ${ADVICE}`)
       .toBe(readFileSync(join(folder, name), 'utf8'));
+});
+
+it('generates and lists the pages that Git ignores', { tags: 'release', timeout: 300_000 }, () => {
+  const folder = emptyFolder();
+  // TypeDoc's anchors depend on the locale, so `npm run docs` sets it too.
+  const env = { ...process.env, LC_ALL: 'C' };
+  execFileSync(process.execPath, ['--import', 'tsx', 'scripts/site/reference.ts', folder], { cwd: ROOT, env });
+  const ignored = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.md') && !isCommitted(`docs/reference/${name}`))
+    .map((name) => `/reference/${name}`);
+  const linked = listedPages().flatMap((path) => generatedPage(path) ?? []);
+  expect(linked.sort(), 'docs/index.md must link to the source of each ignored page.').toEqual(ignored.sort());
 });

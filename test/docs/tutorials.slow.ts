@@ -10,7 +10,7 @@ const isQuestion = ({ text }: { text: string }): boolean => text.includes("<= ?'
 const blocks = all.filter((block) => !isQuestion(block));
 
 describe('the tutorials and how-to guides', () => {
-  it('show only theorems that hold, with every mutant killed', async () => {
+  it('show only theorems that hold, with every mutant killed', { tags: 'release', timeout: 400_000 }, async () => {
     const folder = emptyFolder();
     const paths = blocks.map(({ name, text }) => writeText(folder, name, text));
     expect(paths.length).toBeGreaterThan(8);
@@ -25,7 +25,7 @@ describe('the tutorials and how-to guides', () => {
         why: stageReasons,
       }).toMatchObject({ verdict: 'holds', failed: [] });
     expect(ended).toMatchObject({ status: 0, stderr: '' });
-  }, 400_000);
+  });
 
   it.each(all.filter(isQuestion))('show the answer to $name', async ({ name, text }) => {
     const folder = emptyFolder();

@@ -16,7 +16,7 @@ import { type LabeledTestCase, TestRunner } from '../../src/model/simulation/tes
 import { completeTestCase } from '../../src/model/simulation/userTestCase.js';
 
 import { library } from '../support/library.js';
-import { oneIn } from '../support/nightly.js';
+import { oneIn } from '../support/tiers.js';
 
 /** Test cases for each extension of the test ranges. HYPOTHESES_CASES asks for more. */
 const CASES = Number(process.env.HYPOTHESES_CASES ?? 2);
@@ -147,7 +147,7 @@ describe('no claim is violated outside its test ranges', () => {
     extensions,
     (wider) => wider.id + JSON.stringify(wider.testRanges),
   ))
-    test(`${id} with ${JSON.stringify(testRanges)}`, () => {
+    test(`${id} with ${JSON.stringify(testRanges)}`, { tags: 'release' }, () => {
       expect(violatedClaims(id, theorem, testRanges)).toEqual([]);
     });
 });

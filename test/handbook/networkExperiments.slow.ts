@@ -40,7 +40,7 @@ import { seededStreams } from '../../src/numerics/random.js';
 import { loadDataset } from '../../src/scenarios.js';
 import { storedResults } from '../../src/web/data/storedSurvey.js';
 import { library } from '../support/library.js';
-import { byRun, oneIn } from '../support/nightly.js';
+import { byTier, oneIn } from '../support/tiers.js';
 
 const random = seededStreams(1).of('test');
 const normalRows = (count: number, size: number): number[][] =>
@@ -226,19 +226,24 @@ describe('an experiment on networks', () => {
 
   it.each(
     experiments.flatMap((experiment) =>
-      byRun({ regular: [1], nightly: [1, 2, 3] }).map((seed) => ({ ...experiment, seed })),
+      byTier({ gate: [1], release: [1, 2, 3] }).map((seed) => ({ ...experiment, seed })),
     ),
   )('passes: $headline, at seed $seed', ({ seed, ...experiment }) =>
     expect(resultAt(experiment, seed).status).toBe(OBSERVED.test(experiment.headline) ? 'measured' : 'separated'),
   );
 
-  it.each([1, 2, 3])('ends at three times the bound or more if it rounds to nearest, at seed %i', (seed) => {
-    const { points, controls } = resultAt(experiments.find(({ row }) => row === 'quantization')!, seed);
-    expect(controls[0].points.at(-1)!.measured).toBeGreaterThanOrEqual(3 * points.at(-1)!.bound!);
-  });
+  it.each([1, 2, 3])(
+    'ends at three times the bound or more if it rounds to nearest, at seed %i',
+    { tags: 'release' },
+    (seed) => {
+      const { points, controls } = resultAt(experiments.find(({ row }) => row === 'quantization')!, seed);
+      expect(controls[0].points.at(-1)!.measured).toBeGreaterThanOrEqual(3 * points.at(-1)!.bound!);
+    },
+  );
 
   it.each(oneIn(7, withTheorem, ({ row }) => row))(
     'fails with a twentieth of its bound: $headline',
+    { tags: 'release' },
     ({ row, ...finding }) => {
       const observe: ExperimentSpec['observe'] = (values, context) => {
         const curves = finding.observe!(values, context);
@@ -248,7 +253,7 @@ describe('an experiment on networks', () => {
     },
   );
 
-  it('has the same result whether or not another has trained the classifier', () => {
+  it('has the same result whether or not another has trained the classifier', { tags: 'release' }, () => {
     const resultOf = (rows: string[], seed: number) =>
       survey(rows, { seed, width: 8 }).findLast((line) => 'experiment' in line);
     const alone = resultOf(['distillation'], 5);

@@ -7,13 +7,13 @@ import { selectRows, surveyRows } from '../../src/api/survey/rows.js';
 import { isMovedToData, storedRates } from '../../src/web/data/storedRates.js';
 import { cellRates } from '../../src/web/data/survey.js';
 import { library } from '../support/library.js';
-import { byRun, SEED } from '../support/nightly.js';
 import { expectStored } from '../support/storedRates.js';
+import { byTier, SEED } from '../support/tiers.js';
 
 const experiments = selectRows([])
   .flatMap((row) => surveyRows[row].sweeps ?? [])
   .map(({ theorem, sweep }) => ({ id: theorem, experiment: Object.keys(sweep)[0] }));
-/** The central results that take at most a few seconds. The nightly run has the experiments of all theorems. */
+/** The central results that take at most a few seconds. The release suite has the experiments of all theorems. */
 const CENTRAL = [
   'composite/subgradient-fixed-step',
   'decentralized/gossip-linear-consensus',
@@ -25,8 +25,8 @@ const CENTRAL = [
   'stability/sgd-convex-uniform',
 ];
 const stored = storedRates.filter((rate) => !isMovedToData(rate, library));
-const selected = byRun({ regular: stored.filter(({ id }) => CENTRAL.includes(id)), nightly: stored });
-const freshSeeds = byRun({ regular: [], nightly: [SEED + 1] });
+const selected = byTier({ gate: stored.filter(({ id }) => CENTRAL.includes(id)), release: stored });
+const freshSeeds = byTier({ gate: [], release: [SEED + 1] });
 
 it('stores a figure for each further sweep of a row, and for each central result', () => {
   const figures = [...stored, ...cellRates(CENTRAL, undefined)];

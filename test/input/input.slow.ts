@@ -3,12 +3,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
 import { stream } from '../../src/numerics/random.js';
-import { byRun, SEED } from '../support/nightly.js';
+import { byTier, SEED } from '../support/tiers.js';
 import { inputPoints } from './entrances.js';
 import { corrupt, USER_ERROR } from './spoil.js';
 
 /** The number of corrupted inputs. */
-const INPUTS = byRun({ regular: 2100, nightly: 21_000 });
+const INPUTS = byTier({ gate: 2100, release: 21_000 });
 const EACH = Math.ceil(INPUTS / inputPoints.length);
 /** The limits on processor seconds, on memory in kilobytes, and on the characters of a message. */
 const LONGEST = 10;

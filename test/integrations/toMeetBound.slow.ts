@@ -35,13 +35,17 @@ describe("Nesterov's method for strongly convex functions", () => {
   const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
   const failures = (solver: Solver) => seeds.filter((seed) => !checkSolver(solver, id, { seed }).passed);
 
-  it('passes with all 20 seeds', () => {
+  it('passes with all 20 seeds', { tags: 'release' }, () => {
     expect(failures(nesterov())).toEqual([]);
   });
 
-  it.each(['an idle first step', 'no root'])('fails with %s for at least 19 of 20 seeds', (bug) => {
-    expect(failures(nesterov(bug)).length).toBeGreaterThanOrEqual(19);
-  });
+  it.each(['an idle first step', 'no root'])(
+    'fails with %s for at least 19 of 20 seeds',
+    { tags: 'release' },
+    (bug) => {
+      expect(failures(nesterov(bug)).length).toBeGreaterThanOrEqual(19);
+    },
+  );
 
   it('is tested on condition numbers from 1 to 10,000', () => {
     const decades = testProblems(id, { count: 0 }).map(({ constants }) => Math.log10(constants.kappa).toFixed(3));

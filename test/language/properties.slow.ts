@@ -14,10 +14,10 @@ import { prepare } from '../../src/model/simulation/prepareRuns.js';
 import { type Precision, resolveDeclaredCase, theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../src/numerics/random.js';
 import { library } from '../support/library.js';
-import { byRun } from '../support/nightly.js';
+import { byTier } from '../support/tiers.js';
 import { aboutData, aboutRuns, ITERATIONS, type Names, notations, STANDARD, templates, textOf } from './generators.js';
 
-const runs = (regular: number) => ({ numRuns: byRun({ regular, nightly: 10 * regular }) });
+const runs = (gate: number) => ({ numRuns: byTier({ gate, release: 10 * gate }) });
 
 /** Returns the IR of the method and the claim as text, with each name replaced by its role. */
 function irOf({ method, system, reading, checked, notation, claims: [claim] }: Theorem, names: Names): string[] {

@@ -8,10 +8,10 @@ import { hessianAt, impliesHessian } from '../../src/model/simulation/dense/hess
 import { floatField, preciseField } from '../../src/model/simulation/prepareTestCase.js';
 import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
 import { library } from '../support/library.js';
-import { byRun } from '../support/nightly.js';
 import { stated } from '../support/stated.js';
+import { byTier } from '../support/tiers.js';
 
-const DRAWS = byRun({ regular: 2, nightly: 20 });
+const DRAWS = byTier({ gate: 2, release: 20 });
 const A = preciseField;
 
 /** Returns the outcomes of all comparisons that the gradient makes. They identify the piece in which a point lies. */

@@ -1,10 +1,10 @@
 /** Tests claims about composite finite sums, for which only products provide test problems. */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../src/api/check.js';
-import { byRun } from '../support/nightly.js';
 import { stated } from '../support/stated.js';
+import { byTier } from '../support/tiers.js';
 
-describe.each(byRun({ regular: [1], nightly: [1, 2, 3] }))('the bound of proximal SGD, with seed %i', (seed) => {
+describe.each(byTier({ gate: [1], release: [1, 2, 3] }))('the bound of proximal SGD, with seed %i', (seed) => {
   it.each([
     ['holds', 'x+ = prox(eta*h, x - eta*∇f_i(x))'],
     ['violated', 'x+ = prox(eta/2*h, x - eta*∇f_i(x))'],

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import stored from '../../scenarios/survey/results/network.json' with { type: 'json' };
 import { findDefect, METHODS, measureMethod, networkSvg } from '../../scripts/results/network.js';
 import { read } from '../docs/pages.js';
+import { oneIn } from '../support/tiers.js';
 
 const UPDATE = 'run npm run update -- network';
 
@@ -24,14 +25,13 @@ it.each([{ status: 'no bound' }, { tunedStep: 0.01 }, { tunedStep: 1000 }])(
 
 // The methods take the six cases in turn. Line searches and the large tuned steps can amplify rounding errors, so their
 // iterates are not compared.
-it.each(METHODS.map((entry, i) => [entry[0], entry, i % 6] as const))(
-  'recomputes one case of %s',
-  (name, entry, index) => {
-    const row = stored.filter(({ method }) => method === name)[index];
-    const { measured, loss, ...planned } = measureMethod(entry, row.data, row.seed, []);
-    expect(row, UPDATE).toMatchObject(row.step ? { ...planned, measured, loss } : planned);
-  },
-);
+const cases = METHODS.map((entry, i) => [entry[0], entry, i % 6] as const);
+
+it.each(oneIn(4, cases, ([name]) => name))('recomputes one case of %s', (name, entry, index) => {
+  const row = stored.filter(({ method }) => method === name)[index];
+  const { measured, loss, ...planned } = measureMethod(entry, row.data, row.seed, []);
+  expect(row, UPDATE).toMatchObject(row.step ? { ...planned, measured, loss } : planned);
+});
 
 it('draws the stored table in the figure and in the notebook', () => {
   expect(read('docs/network.svg'), UPDATE).toBe(networkSvg(stored));

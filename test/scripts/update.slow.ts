@@ -1,4 +1,4 @@
-/** Tests the parts of `npm run update`. recipes.slow.ts runs the command. */
+/** Tests the parts of `npm run update`. recipes.release.ts runs the command. */
 import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ROW_RULES, THEOREM_RULES } from '../../scripts/results/admission.js';

@@ -1,7 +1,7 @@
 /** Prepares each worker process of the tests. */
 import fc from 'fast-check';
 import { inject } from 'vitest';
-import { SEED } from './nightly.js';
+import { SEED } from './tiers.js';
 import './saveCoverage.js';
 
 declare module 'vitest' {

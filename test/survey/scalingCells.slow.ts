@@ -38,7 +38,7 @@ const without =
     });
   };
 
-const EXCEEDS = /but the bound is/;
+const EXCEEDS = /but the bound is|misses the target/;
 const DEVIATES = /the measured exponent is/;
 
 const BROKEN: Readonly<Record<string, readonly [defect: string, Break, RegExp]>> = {
@@ -72,7 +72,7 @@ const cells = listCells(selectedRows).filter(({ setting, rate }) => rate && sett
 
 for (const cell of cells) {
   const [defect, broken, symptom] = BROKEN[cell.method] ?? [];
-  it(`fails the scaling cell of ${cell.method} ${defect}`, () => {
+  it(`fails the scaling cell of ${cell.method} ${defect}`, { tags: 'release' }, () => {
     expect(broken, 'Add a broken version of the method to this file.').toBeDefined();
     const { status, reason } = runExperiment({ ...broken(cellExperiment(cell)), ablation: undefined }, {});
     expect(['bound exceeded', 'slower', 'inconclusive']).toContain(status);

@@ -12,6 +12,7 @@ import { boundlab, writeText } from '../cli/boundlab.js';
 import { PAGES, splitWords, withoutLongSearch } from '../cli/examples.js';
 import { hasChromium, startChromium } from '../support/browser.js';
 import { library } from '../support/library.js';
+import { oneIn } from '../support/tiers.js';
 
 const DOCUMENTED = [
   ...new Set(PAGES.flatMap((text) => text.match(/(?<=^(\$ )?boundlab check ).* --claim .*/gm) ?? [])),
@@ -77,7 +78,7 @@ it('finds ten inline examples of check in the documentation, three of them stoch
 });
 
 describe.skipIf(!browser)('check in the page', { timeout: 300_000 }, () => {
-  it.each(COMMANDS)('gives the verdict of boundlab check %s', async (documented) => {
+  it.each(oneIn(4, COMMANDS))('gives the verdict of boundlab check %s', async (documented) => {
     const command = withoutLongSearch(`check ${documented}`).slice('check '.length);
     await enter(formOf(command));
     const { stdout } = await boundlab(['check', ...splitWords(command), '--quiet'], folder);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Verdict } from '../../../src/engines/testing/verdict.js';
-import { byRun } from '../../support/nightly.js';
+import { byTier } from '../../support/tiers.js';
 import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.js';
 import { expectOutput, KNOWN_FALSE, TRUE, withoutTimings } from './checkFixtures.js';
 
@@ -21,7 +21,7 @@ describe('the output of boundlab check', () => {
 describe('boundlab check', () => {
   it('prints one JSON line per verdict, identical for any number of workers', async () => {
     const ids = [
-      ...byRun({ regular: ['gd/pl-linear'], nightly: ['gd/convex-*', 'model-compression/quantization-*'] }),
+      ...byTier({ gate: ['gd/pl-linear'], release: ['gd/convex-*', 'model-compression/quantization-*'] }),
       'sgd/high-probability-azuma',
       'generalization/massart-finite-class',
     ];
@@ -30,7 +30,7 @@ describe('boundlab check', () => {
     );
     expect(withoutTimings(serial.stdout)).toBe(withoutTimings(parallel.stdout));
     const verdicts = jsonLines<Verdict>(serial);
-    expect(verdicts.length).toBeGreaterThan(byRun({ regular: 2, nightly: 6 }));
+    expect(verdicts.length).toBeGreaterThan(byTier({ gate: 2, release: 6 }));
     for (const verdict of verdicts) {
       expect(verdict).toMatchObject({ schema: 'boundlab/verdict@2', verdict: verdict.expected, seed: 1 });
       expect(verdict.seconds).toBeGreaterThan(0);

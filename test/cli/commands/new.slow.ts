@@ -10,7 +10,7 @@ import { boundlab, emptyFolder, writeText } from '../boundlab.js';
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 
 describe('boundlab new', () => {
-  it('writes a theorem that passes the check unchanged', async () => {
+  it('writes a theorem that passes the check unchanged', { tags: 'release' }, async () => {
     const folder = emptyFolder();
     expect(await boundlab(['new', 'theorem', 'mine/my-bound'], folder)).toMatchObject({
       status: 0,
@@ -33,14 +33,18 @@ describe('boundlab new', () => {
   it.each([
     ['method', 'PROVED'],
     ['assumption', 'HOLDS'],
-  ])('writes a custom %s with a theorem that passes the check unchanged', async (kind, verdict) => {
-    const folder = emptyFolder();
-    await boundlab(['new', kind, 'my-own'], folder);
-    const { status, stdout } = await boundlab(['check', './my-own.ts'], folder);
-    expect(stdout.split(' ')[0]).toBe(verdict);
-    expect(stdout).toMatch(/^\w+ {2}my-own\.ts\s.*\(PEP\)\n {2}Mutants +(\d) of \1 killed/s);
-    expect(status).toBe(0);
-  });
+  ])(
+    'writes a custom %s with a theorem that passes the check unchanged',
+    { tags: 'release' },
+    async (kind, verdict) => {
+      const folder = emptyFolder();
+      await boundlab(['new', kind, 'my-own'], folder);
+      const { status, stdout } = await boundlab(['check', './my-own.ts'], folder);
+      expect(stdout.split(' ')[0]).toBe(verdict);
+      expect(stdout).toMatch(/^\w+ {2}my-own\.ts\s.*\(PEP\)\n {2}Mutants +(\d) of \1 killed/s);
+      expect(status).toBe(0);
+    },
+  );
 
   it('fails the check if the assumption is made stronger than its scenarios', async () => {
     const folder = emptyFolder();

@@ -20,8 +20,8 @@ import type { Library } from '../../../src/model/simulation/registry.js';
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
 import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
-import { byRun } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';
+import { byTier } from '../../support/tiers.js';
 
 const text: TestText = {
   title: 'test',
@@ -70,7 +70,7 @@ describe('check', () => {
 
   it('draws until a test case satisfies the condition of the claim', () => {
     const { theorem: rare } = stated({ ...text, claim: `${text.claim} when h >= 0.2 and h <= 0.22` });
-    const seeds = Array.from({ length: byRun({ regular: 2, nightly: 8 }) }, (_, i) => i + 1);
+    const seeds = Array.from({ length: byTier({ gate: 2, release: 8 }) }, (_, i) => i + 1);
     const open = seeds.filter((seed) => check('test/mine', rare, library, { seed }).claims[0].verdict !== 'holds');
     expect(open).toEqual([]);
   }, 60_000);

@@ -17,7 +17,7 @@ describe('a theorem on a program', () => {
     expect(await checked(descent('hasty'), TIGHT)).toMatchObject({ verdict: 'violated' });
   });
 
-  it('may use stochastic gradients', async () => {
+  it('may use stochastic gradients', { tags: 'release' }, async () => {
     expect(await checked(descent(), NOISY)).toMatchObject(HOLDS);
   });
 

@@ -7,11 +7,11 @@ import { attempts } from '../../../src/engines/pep/feasibility/attempts.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { stream } from '../../../src/numerics/random.js';
 import { library } from '../../support/library.js';
-import { byRun, oneIn, SEED } from '../../support/nightly.js';
+import { byTier, oneIn, SEED } from '../../support/tiers.js';
 import { combination } from './combinations.js';
 
 /** A multiplier for the number of runs, and the seed. */
-const TIMES = byRun({ regular: 1, nightly: 30 });
+const TIMES = byTier({ gate: 1, release: 30 });
 
 /** Describes the infeasible runs among the first ones at a horizon. */
 function infeasibleRuns(

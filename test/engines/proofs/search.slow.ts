@@ -8,7 +8,7 @@ import type { SearchOptions } from '../../../src/engines/proofs/search/search.js
 import { theoremFromJson } from '../../../src/model/reader/json.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 import { library } from '../../support/library.js';
-import { byRun } from '../../support/nightly.js';
+import { byTier } from '../../support/tiers.js';
 
 function search(spec: (typeof TRUE_THEOREMS)[string], options: Partial<SearchOptions> = {}) {
   const defined = theorem(spec);
@@ -19,22 +19,23 @@ const GD = TRUE_THEOREMS['gd-gradient-norm'];
 
 describe('the proof search', { timeout: 300_000 }, () => {
   it.each(
-    byRun({
-      regular: ['gd-least-gradient', 'fista-free-step', 'sgd-strongly-convex', 'optimistic-gradient', 'diana'],
+    byTier({
+      gate: ['gd-least-gradient', 'fista-free-step', 'sgd-strongly-convex', 'optimistic-gradient', 'diana'],
       // The search does not prove this one within a minute.
-      nightly: Object.keys(TRUE_THEOREMS).filter((name) => name !== 'nesterov-free-step'),
+      release: Object.keys(TRUE_THEOREMS).filter((name) => name !== 'nesterov-free-step'),
     }),
   )('proves %s', (name) => {
     expect(search(TRUE_THEOREMS[name])).toMatchObject({ status: 'proved' });
   });
 
-  it.each(
-    byRun({ regular: ['constant-smaller-by-1e-9', 'rate-faster-by-1e-3'], nightly: Object.keys(FALSE_VARIANTS) }),
-  )('does not prove %s', (name) => {
-    expect(search(FALSE_VARIANTS[name], { seconds: byRun({ regular: 2, nightly: 30 }) })).toMatchObject({
-      status: 'not found',
-    });
-  });
+  it.each(byTier({ gate: ['constant-smaller-by-1e-9', 'rate-faster-by-1e-3'], release: Object.keys(FALSE_VARIANTS) }))(
+    'does not prove %s',
+    (name) => {
+      expect(search(FALSE_VARIANTS[name], { seconds: byTier({ gate: 2, release: 30 }) })).toMatchObject({
+        status: 'not found',
+      });
+    },
+  );
 
   it('proves a claim about the last iterate, with a condition on the step size', () => {
     const spec = {
@@ -161,7 +162,7 @@ describe('the best linear rate', { timeout: 120_000 }, () => {
     expect(rateOf('gd/strongly-convex-distance', { L: 4, mu: 1, eta })).toBeCloseTo((1 - eta) ** 2, 9);
   });
 
-  it.each(byRun({ regular: [0.25], nightly: [0.25, 0.1] }))(
+  it.each(byTier({ gate: [0.25], release: [0.25, 0.1] }))(
     'of the triple momentum method is (1 - sqrt(mu/L))^2 for mu = %d',
     (mu) => {
       expectJustAbove(rateOf('momentum/triple-momentum', { L: 1, mu }), (1 - Math.sqrt(mu)) ** 2);

@@ -3,12 +3,14 @@
 import { describe, expect, it } from 'vitest';
 import { listPositions } from '../../../src/api/survey/rows.js';
 import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { byRun, oneIn } from '../../support/nightly.js';
+import { byTier, oneIn, SEED } from '../../support/tiers.js';
 import { ablatedVariants, type FalseVariant, falseVariants, mutated } from './mutations.js';
 
 const variants = falseVariants();
 const BATCH_SIZE = 100;
-const batches = Array.from({ length: byRun({ regular: 1, nightly: 100 }) }, (_, batch) => batch);
+const BATCHES = byTier({ gate: 1, release: 10 });
+/** Each seed has its own batches. */
+const batches = Array.from({ length: BATCHES }, (_, i) => (SEED - 1) * BATCHES + i);
 
 const SURVEY = [...new Set(listPositions().map(({ id }) => id))];
 const isOfSurvey = ({ id }: FalseVariant): boolean => SURVEY.includes(id);

@@ -9,7 +9,7 @@ import { WorkExceeded } from '../../../src/engines/reproduce/work.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { explainReproduction } from '../../../src/output/format/reproduction.js';
 import { library } from '../../support/library.js';
-import { byRun } from '../../support/nightly.js';
+import { byTier } from '../../support/tiers.js';
 import { measureRate } from './measureRate.js';
 
 const NOISE = 'unbiased bounded-variance(sigma2)';
@@ -85,7 +85,7 @@ const BROKEN: [string, string[]][] = [
   ['distributed/local-sgd-heterogeneous-nonconvex', ISOLATED],
 ];
 
-it.each(byRun({ regular: BROKEN.slice(0, 3), nightly: BROKEN }))(
+it.each(byTier({ gate: BROKEN.slice(0, 3), release: BROKEN }))(
   'exceeds the bound of %s with a broken method',
   (id, steps) => {
     const broken = { ...library.theorems[id], checked: undefined, method: method({ title: 'Broken', steps }) };

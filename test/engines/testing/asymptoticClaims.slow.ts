@@ -4,8 +4,8 @@ import { check } from '../../../src/api/check.js';
 import { replay, replayOptions, savedFields } from '../../../src/api/replay.js';
 import { explainVerdict } from '../../../src/output/format/explain.js';
 import { explainReplay } from '../../../src/output/format/replay.js';
-import { oneIn } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';
+import { oneIn } from '../../support/tiers.js';
 
 const tex = String.raw;
 const CONVEX = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L' };

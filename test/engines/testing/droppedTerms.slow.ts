@@ -18,7 +18,7 @@ import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.
 import { drawPool } from '../../../src/model/simulation/testCasePool.js';
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
 import { library } from '../../support/library.js';
-import { oneIn } from '../../support/nightly.js';
+import { oneIn } from '../../support/tiers.js';
 
 interface Drop {
   readonly sum: Expr;
@@ -59,7 +59,7 @@ function survives(id: string, drop: Drop, seed: number): boolean {
 
 // Vitest keeps the snapshot of a skipped test, and would report that of a missing one as obsolete.
 for (const id of withRule)
-  it.runIf(sample.includes(id))(`has no new survivor in ${id}`, () => {
+  it.runIf(sample.includes(id))(`has no new survivor in ${id}`, { tags: 'release' }, () => {
     const survivors = listDrops(id).filter((drop) => survives(id, drop, 1));
     expect(survivors.map(({ sum, dropped }) => `${formulaText(dropped)} in ${formulaText(sum)}`)).toMatchSnapshot();
   });
@@ -67,7 +67,7 @@ for (const id of withRule)
 it('has a snapshot for each theorem outside the sample', () => {
   const snapshots = readFileSync(new URL('__snapshots__/droppedTerms.slow.ts.snap', import.meta.url), 'utf8');
   const missing = withRule.filter((id) => !sample.includes(id) && !snapshots.includes(` in ${id} 1`));
-  expect(missing, 'Record them with BOUNDLAB_NIGHTLY=1').toEqual([]);
+  expect(missing, 'Record them with BOUNDLAB_RELEASE=1').toEqual([]);
 });
 
 // At these seeds, the problems with the minimizer 0 do not refute it.

@@ -9,12 +9,12 @@ import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
 import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
-import { byRun } from '../../support/nightly.js';
+import { byTier } from '../../support/tiers.js';
 
 const folder = new URL('./false/', import.meta.url);
 const DOUBTS = ['violated', 'inconclusive'];
 
-const SEEDS = byRun({ regular: [1], nightly: [1, 2] });
+const SEEDS = byTier({ gate: [1], release: [1, 2] });
 
 /** None of these false theorems may get the verdict `holds`, with any seed. */
 describe.each(readdirSync(folder))('the false theorem %s', async (file) => {

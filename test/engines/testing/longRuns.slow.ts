@@ -12,8 +12,8 @@ import { effortOf } from '../../../src/model/simulation/effort.js';
 import { drawPool } from '../../../src/model/simulation/testCasePool.js';
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
 import { evidenceRows } from '../../../src/output/format/evidence.js';
-import { byRun } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';
+import { byTier } from '../../support/tiers.js';
 
 function longRunsOf(text: TestText, seed = 1, effort = effortOf({})) {
   const underTest = stated(text);
@@ -35,7 +35,7 @@ const sgd = (floor: string) =>
     claim: `E[distSquared] <= (1 - eta*mu)^k*D^2 + ${floor}`,
   });
 
-describe.each(byRun({ regular: [1], nightly: [1, 2, 3] }))('a floor that is too low, with seed %i', (seed) => {
+describe.each(byTier({ gate: [1], release: [1, 2, 3] }))('a floor that is too low, with seed %i', (seed) => {
   it('refutes decentralized SGD without communication', () => {
     const text = {
       assumes: [
@@ -67,7 +67,7 @@ describe.each(byRun({ regular: [1], nightly: [1, 2, 3] }))('a floor that is too 
   });
 });
 
-describe.each(byRun({ regular: [1], nightly: [1, 2, 3] }))('a quick check with seed %i', (seed) => {
+describe.each(byTier({ gate: [1], release: [1, 2, 3] }))('a quick check with seed %i', (seed) => {
   it.each([
     'decentralized/al-dsgd',
     'decentralized/matcha',
@@ -134,7 +134,7 @@ describe('the exponent of a size', () => {
     return longRunsOf(text, 1, effortOf({ isNew: true })).refuted.at(0)?.record.entry.testCase.parameters;
   }
 
-  it('refutes a drift of local SGD that is linear in the number of local steps', () => {
+  it('refutes a drift of local SGD that is linear in the number of local steps', { tags: 'release' }, () => {
     const parameters = refutingParameters({
       assumes: [
         'finite-sum(n)',

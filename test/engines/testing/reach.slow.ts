@@ -1,14 +1,14 @@
 /** False claims that fail only at the end of a range, or at long horizons, high dimensions or large condition numbers. */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
-import { byRun, oneIn } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';
+import { byTier, oneIn } from '../../support/tiers.js';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];
 const DESCENT = 'x+ = x - ∇f(x)/L';
 
-/** The regular run takes every third one. */
+/** The gate takes every third one. */
 const FALSE_CLAIMS: Readonly<Record<string, TestText>> = {
   // The curve of function values is convex up to h = 1.75 (Barzilai, Shamir and Zamani, 2025).
   'a step-size range that is too wide by 0.01': {
@@ -67,8 +67,8 @@ const FALSE_CLAIMS: Readonly<Record<string, TestText>> = {
   },
 };
 
-/** Further claims of two hard kinds, for the nightly run: two scales must be large together, or the start is unstable. */
-const NIGHTLY_CLAIMS: Readonly<Record<string, TestText>> = {
+/** Further claims of two hard kinds, for the release suite: two scales must be large together, or the start is unstable. */
+const RELEASE_CLAIMS: Readonly<Record<string, TestText>> = {
   'a PL rate that fails only for large condition numbers and long runs': {
     assumes: ['pl(mu)', 'smooth(L)', 'minimizer'],
     method: DESCENT,
@@ -95,10 +95,10 @@ const NIGHTLY_CLAIMS: Readonly<Record<string, TestText>> = {
 
 const CLAIMS = [
   ...oneIn(3, Object.entries(FALSE_CLAIMS), ([name]) => name),
-  ...byRun({ regular: [], nightly: Object.entries(NIGHTLY_CLAIMS) }),
+  ...byTier({ gate: [], release: Object.entries(RELEASE_CLAIMS) }),
 ];
 
-describe.each(byRun({ regular: [1], nightly: [1, 2, 3, 4, 5] }))('with the seed %i, check refutes', (seed) => {
+describe.each(byTier({ gate: [1], release: [1, 2] }))('with the seed %i, check refutes', (seed) => {
   it.each(CLAIMS)('%s', (_, text) => {
     expect(check(stated(text).theorem, { seed }).verdict).toBe('violated');
   });

@@ -7,7 +7,7 @@ import { type ComposedInstance, theoremUnderTest } from '../../../src/model/simu
 import { readRecording } from '../../handbook/recording/store.js';
 import type { RecordedCase } from '../../handbook/recording/values.js';
 import { library } from '../../support/library.js';
-import { oneIn } from '../../support/nightly.js';
+import { oneIn } from '../../support/tiers.js';
 
 /** The recording is in float64. It loses digits in a run, and where terms of size 1 cancel. */
 const RELATIVE = 1e-7;

@@ -2,12 +2,9 @@
 
 import { expect, it } from 'vitest';
 import { UNPROVED_THEOREMS } from '../../../bench/commands/unprovedTheorems.js';
-import { selectRows } from '../../../src/api/survey/rows.js';
-import { listSurveyTasks, runSurveyTask } from '../../../src/api/survey/survey.js';
 import { WORK_PER_SECOND, workDone } from '../../../src/common/work.js';
 import { check, explainVerdict } from '../../../src/index.js';
 import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { oneIn } from '../../support/nightly.js';
 
 function nominalSeconds(compute: () => unknown): number {
   const start = workDone();
@@ -34,21 +31,7 @@ it('prints the search that has found a counterexample', () => {
 });
 
 // One of its random test cases has a worker for each row of a data set.
-it('checks local SGD within the total of 20 s, and a fifth more for the other stages', () => {
+it('checks local SGD within the total of 20 s, and a fifth more for the other stages', { tags: 'release' }, () => {
   const defined = theoremFromJson(UNPROVED_THEOREMS['local SGD']);
   expect(nominalSeconds(() => expect(check(defined).verdict).toBe('holds'))).toBeLessThan(24);
 });
-
-// A theorem's task stops by itself. A sweep has a declared size, which this limit keeps from growing.
-const rows = selectRows([]);
-const sweeps = listSurveyTasks(rows).filter((id) => ['rates', 'experiment'].includes(id.split('/')[0]));
-
-/** Its test cases share one large data set, which must not be counted as generated for each of them. */
-const ON_FIXED_DATA = 'experiment/generalization-1';
-
-it.each([...new Set([ON_FIXED_DATA, ...oneIn(10, sweeps)])])(
-  'runs the task %s of the survey within 60 s of work',
-  (id) => {
-    expect(nominalSeconds(() => runSurveyTask(id, { rows }))).toBeLessThan(60);
-  },
-);

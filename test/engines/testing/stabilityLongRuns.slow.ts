@@ -44,7 +44,7 @@ it.each<[string, string, Theorem, Change]>([
   ['distance', 'a bound that ignores late iterations', localSgd, { bound: '2*G*eta*min(k, 20)/(n*m)' }],
   ['gap', 'a bound of order 1/n^2', sgd, { bound: '2*G^2*eta*k*min(1/n, 4/n^2)' }],
   ['distance', 'a bound of order 1/n^2', smoothOut, { bound: '2*G*eta*k*min(1/n, 4/n^2)' }],
-])('refutes the claim on the %s for %s, on most seeds', (name, _, original, change) => {
+])('refutes the claim on the %s for %s, on most seeds', { tags: 'release' }, (name, _, original, change) => {
   const changed = changeClaim(original, name, change);
   const verdicts = SEEDS.map((seed) => check(changed, { seed, quick: true }).verdict);
   expect(verdicts.filter((verdict) => verdict === 'violated').length).toBeGreaterThan(SEEDS.length / 2);

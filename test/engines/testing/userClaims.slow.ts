@@ -13,8 +13,8 @@ import { scenarioCombinations } from '../../../src/model/simulation/scenarioComb
 import { TestRunner } from '../../../src/model/simulation/testRunner.js';
 import { floatField } from '../../../src/numerics/spaces/float64.js';
 import { explainVerdict } from '../../../src/output/format/explain.js';
-import { oneIn } from '../../support/nightly.js';
 import { stated, type TestText } from '../../support/stated.js';
+import { oneIn } from '../../support/tiers.js';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const NOISE = ['unbiased', 'bounded-variance(sigma2)'];

@@ -9,9 +9,9 @@ import { comparer } from '../../../src/model/simulation/compare.js';
 import { floatField } from '../../../src/model/simulation/prepareTestCase.js';
 import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
-import { byRun } from '../../support/nightly.js';
+import { byTier } from '../../support/tiers.js';
 
-const SEEDS = byRun({ regular: [1], nightly: [1, 2, 3, 4, 5] });
+const SEEDS = byTier({ gate: [1], release: [1, 2, 3, 4, 5] });
 
 /** The descent lemma, or a variant of it. */
 const descent = (claim = 'gap <= gap_{k-1} - gradSquared_{k-1}/(2*L)') =>

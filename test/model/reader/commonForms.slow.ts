@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { stated, type TestText } from '../../support/stated.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const STEP = 'x_{k+1} = x_k - ∇f(x_k)/L';
 const TWO_STEPS = 'y_{k,0} = x_k; y_{k,j+1} = y_{k,j} - ∇f(y_{k,j})/L; x_{k+1} = y_{k,2}';
@@ -90,7 +91,7 @@ it.each<[form: string, statement: TestText, falseVariant: Partial<TestText>]>([
     { claim: '1/T*sum_{t=0}^{T-1} s_t <= r_0/(2*h*T) + c*h' },
   ],
 ])('decides a statement with %s', (_, statement, falseVariant) => {
-  expect(verdictOf(statement)).toBe('holds');
+  expect(verdictWithoutSearch(stated(statement).theorem)).toBe('holds');
   expect(verdictOf({ ...statement, ...falseVariant })).toBe('violated');
 });
 

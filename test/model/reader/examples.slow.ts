@@ -21,7 +21,7 @@ describe.each(EXAMPLES)('the example $name', ({ name, ...json }) => {
     expect(read('docs/how-to/write-a-theorem.md')).toContain(`\`${name}\``);
   });
 
-  it('holds as the file that `boundlab new` writes', async () => {
+  it('holds as the file that `boundlab new` writes', { tags: 'release' }, async () => {
     const folder = emptyFolder();
     const { text } = newFile({ kind: 'theorem', name: 'mine', example: name }, host);
     const path = writeText(folder, 'mine.ts', text);

@@ -5,6 +5,7 @@ import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.
 import { parseExpression } from '../../../src/language/syntax/parser.js';
 import { symbolsIn } from '../../../src/model/reader/complete/scalars.js';
 import { BUILTIN_METHODS, theoremFromJson } from '../../../src/model/reader/json.js';
+import { oneIn } from '../../support/tiers.js';
 
 const STOCHASTIC = ['strongly-convex(mu)', 'smooth(L)', 'unbiased', 'bounded-variance(sigma2)'];
 const COMPONENTS = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each'];
@@ -26,7 +27,7 @@ const SETTINGS = [
 const GIVEN = ['k', 'T', 'L', 'mu'];
 const COUNTS = ['m', 'M', 'H', 'b', 'B', 'p', 'P', 'N', 'tau'];
 
-it.each(Object.entries(BUILTIN_METHODS))('runs %s', (method, { parameters }) => {
+it.each(oneIn(4, Object.entries(BUILTIN_METHODS), ([name]) => name))('runs %s', (method, { parameters }) => {
   const symbols = new Set(
     Object.values(parameters).flatMap(([, text]) => symbolsIn(parseExpression({ text, where: method }))),
   );

@@ -82,7 +82,7 @@ it('recognizes no near miss of a definition', () => {
   expect([...new Set(matches)].sort()).toEqual(EQUIVALENT.toSorted());
 });
 
-it('reads a theorem that assumes a near miss back from its reading', () => {
+it('reads a theorem that assumes a near miss back from its reading', { tags: 'release' }, () => {
   const theorems = definitions.flatMap(mutantsOf).flatMap((text) => {
     try {
       return theorem({ method: 'x_{k+1} = x_k - ∇f(x_k)', where: [text], claim: 'f(x_k) <= f(x_0)' });

@@ -5,8 +5,9 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { oneIn } from '../../support/nightly.js';
 import { roundTripChanges } from '../../support/roundTrip.js';
+import { oneIn } from '../../support/tiers.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 interface Statement extends TheoremJson {
   readonly topic: string;
@@ -29,7 +30,7 @@ describe.each(['statements.json', 'constructs.json'])('%s', (file) => {
   it.each(oneIn(6, accepted, ({ topic }) => topic))(
     'finds that $topic $verdict',
     ({ topic: _, verdict, falseVariant, ...spec }) => {
-      expect(verdictOf(spec)).toBe(verdict);
+      expect(verdict === 'holds' ? verdictWithoutSearch(theoremFromJson(spec)) : verdictOf(spec)).toBe(verdict);
       if (falseVariant) expect(verdictOf({ ...spec, claim: falseVariant })).toBe('violated');
     },
   );

@@ -5,7 +5,7 @@ import { check } from '../../../src/api/check.js';
 import { BoundlabError } from '../../../src/common/errors.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { byRun } from '../../support/nightly.js';
+import { byTier } from '../../support/tiers.js';
 import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 type Text = TheoremJson & { readonly claim: string; readonly where?: readonly string[] };
@@ -120,7 +120,7 @@ describe.each(Object.entries(THEOREMS))('a true theorem: %s', (_, [names, text]:
       }
   });
 
-  it('is not violated after generated changes', { timeout: 600_000 }, async () => {
+  it('is not violated after generated changes', { tags: 'release', timeout: 600_000 }, async () => {
     const changes = fc.record({
       field: fc.oneof(fc.constant('where'), fc.constantFrom(...Object.keys(FIELDS))),
       added: fc.tuple(fc.constantFrom(...symbols), fc.constantFrom(...RELATIONS), fc.constantFrom(...RIGHT_SIDES)),
@@ -135,7 +135,7 @@ describe.each(Object.entries(THEOREMS))('a true theorem: %s', (_, [names, text]:
       fc.pre(changed !== undefined);
       return !isViolated(changed);
     });
-    await fc.assert(staysTrue, { numRuns: byRun({ regular: 4, nightly: 25 }) });
+    await fc.assert(staysTrue, { numRuns: byTier({ gate: 4, release: 25 }) });
   });
 });
 

@@ -5,8 +5,8 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { property } from '../../../src/fastCheck.js';
 import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { byRun } from '../../support/nightly.js';
 import { roundTripChanges } from '../../support/roundTrip.js';
+import { byTier } from '../../support/tiers.js';
 
 const tex = String.raw;
 
@@ -121,5 +121,5 @@ it.each(['G/(1 - a)', 'G*(1 - a)^2'])('does not loosen the constants of %s until
   const json = { ...spec, claim: `|x+ - x|_inf <= ${bound}/L` };
   // Only the drawn test cases loosen constants, so many draws test more than a long search.
   fc.assert(property(theoremFromJson(json)), { numRuns: 200 });
-  expect(verdictOf(json, byRun({ regular: true, nightly: false })).verdict).toBe('holds');
+  expect(verdictOf(json, byTier({ gate: true, release: false })).verdict).toBe('holds');
 });

@@ -5,7 +5,7 @@ import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.
 import type { LiveAnswer } from '../../../src/web/session/protocol.js';
 import { groupOf } from '../../../src/web/session/testCaseGroup.js';
 import { TestCaseChoices } from '../../../src/web/session/testCases.js';
-import { oneIn } from '../../support/nightly.js';
+import { oneIn } from '../../support/tiers.js';
 import { answer } from './opened.js';
 
 /** Whether a failure may be so rare that it takes many runs to see one. */

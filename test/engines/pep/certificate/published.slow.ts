@@ -4,7 +4,7 @@ import { certify } from '../../../../src/engines/pep/certificate/certify.js';
 import { verify } from '../../../../src/engines/pep/certificate/verify.js';
 import { answer } from '../../../../src/engines/pep/worstCase.js';
 import { centralMultipliers } from '../../../../src/numerics/sdp/solve.js';
-import { oneIn } from '../../../support/nightly.js';
+import { oneIn } from '../../../support/tiers.js';
 import { CASES } from '../cases.js';
 
 /** The required relative distance between a certified bound and the worst case. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { toSdpa } from '../../../../src/engines/pep/gram/sdpa.js';
 import { answer } from '../../../../src/engines/pep/worstCase.js';
-import { oneIn } from '../../../support/nightly.js';
+import { oneIn } from '../../../support/tiers.js';
 import { SMALLER } from '../cases.js';
 import { installed, OUTSIDE, solveOutside } from '../externalSolvers.js';
 

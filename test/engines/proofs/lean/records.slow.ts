@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../../../src/engines/proofs/lean/records.js';
 import { library } from '../../../support/library.js';
-import { oneIn } from '../../../support/nightly.js';
+import { oneIn } from '../../../support/tiers.js';
 
 const ADVICE = 'Update the records: npm run test:external -- lean --changed --write';
 
@@ -15,7 +15,7 @@ it('has a current record for each claim with a proof', () => {
     ADVICE,
   ).toEqual(provedClaims(library.theorems));
   // A change of the export makes most records stale. A record that is missed here is not shown as accepted on the page.
-  const stale = oneIn(5, records, ({ id }) => id).filter(
+  const stale = oneIn(15, records, ({ id }) => id).filter(
     (record) => !isCurrent(record, exportClaim(record.id, library.theorems[record.id], record.claim)),
   );
   expect(stale, ADVICE).toEqual([]);

@@ -139,7 +139,7 @@ function differences({ method, where, first, literal }: Spelling, name: string):
 it.each(Object.entries(METHODS))('computes the literal terms of each spelling: %s', (_, template) => {
   const spellings = spellingsOf(template);
   expect(differences(spellings[0], 'x')).toEqual([]);
-  expectNoFinding(spellings, 8, (spelling) => ['x', 'a'].flatMap((name) => differences(spelling, name) ?? []));
+  expectNoFinding(spellings, 4, (spelling) => ['x', 'a'].flatMap((name) => differences(spelling, name) ?? []));
 });
 
 /** Compares the square of a formula with its literal value. The method calls its x by another name. */

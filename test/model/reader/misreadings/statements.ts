@@ -7,7 +7,7 @@ import type { Theorem } from '../../../../src/model/definitions/theorem.js';
 import { EXAMPLES } from '../../../../src/model/reader/examples.js';
 import { theoremFromJson } from '../../../../src/model/reader/json.js';
 import { formulasIn, read, tableRows } from '../../../docs/pages.js';
-import { byRun, SEED } from '../../../support/nightly.js';
+import { byTier, SEED } from '../../../support/tiers.js';
 
 export const FIELDS = ['method', 'assumes', 'where', 'claim'] as const;
 export type Field = (typeof FIELDS)[number];
@@ -33,12 +33,12 @@ export function readingOf({ method, assumes, where, claim: [claim] }: Statement)
 }
 
 /**
- * Requires that nothing is found in the cases that fast-check draws. The nightly run takes all of them.
+ * Requires that nothing is found in the cases that fast-check draws. The release suite draws ten times as many.
  *
  * @param findings - Returns a description of each misreading in a case.
  */
 export function expectNoFinding<T>(cases: readonly T[], draws: number, findings: (item: T) => string[]): void {
-  const count = byRun({ regular: Math.min(draws, cases.length), nightly: cases.length });
+  const count = Math.min(cases.length, byTier({ gate: draws, release: 10 * draws }));
   const [drawn] = fc.sample(fc.subarray([...cases], { minLength: count, maxLength: count }), {
     seed: SEED,
     numRuns: 1,

@@ -11,7 +11,7 @@ import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
 import { typesetProof } from '../../src/web/session/proof.js';
 import { check } from '../support/checkByTests.js';
 import { library } from '../support/library.js';
-import { oneIn } from '../support/nightly.js';
+import { oneIn } from '../support/tiers.js';
 import { answer, expectWithin } from './session/opened.js';
 
 const judged = [

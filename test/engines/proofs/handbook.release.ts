@@ -1,4 +1,4 @@
-/** Prints the handbook's proofs. test/handbook/theorems.slow.ts checks all of them in every run. */
+/** Prints the handbook's proofs. test/handbook/recording/exact.slow.ts verifies all of them in the gate. */
 
 import { describe, expect, it } from 'vitest';
 import { findClaim } from '../../../src/api/experiments/declaredExperiments.js';
@@ -6,7 +6,7 @@ import { listSurvey } from '../../../src/api/survey/theorems.js';
 import { UNPRINTED } from '../../../src/engines/proofs/print/latex.js';
 import { typesetProof } from '../../../src/web/session/proof.js';
 import { library } from '../../support/library.js';
-import { oneIn } from '../../support/nightly.js';
+import { oneIn } from '../../support/tiers.js';
 
 describe('the proofs of the handbook', () => {
   it('are accepted and typeset, and every step of a proof of the survey is printed', () => {

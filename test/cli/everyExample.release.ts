@@ -1,8 +1,8 @@
 /** Runs the example commands of `--help` and of the documentation that examples.slow.ts does not run. */
 
 import { describe, expect, it } from 'vitest';
-import { oneIn } from '../support/nightly.js';
 import { IS_POSIX } from '../support/platform.js';
+import { oneIn } from '../support/tiers.js';
 import { DOC_EXAMPLES, ExampleFolder, expectedStatus, HELP_EXAMPLES, withoutLongSearch } from './examples.js';
 
 const folder = new ExampleFolder();

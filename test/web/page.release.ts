@@ -16,7 +16,7 @@ import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { stream } from '../../src/numerics/random.js';
 import { boundlab } from '../cli/boundlab.js';
 import { hasChromium, startChromium } from '../support/browser.js';
-import { byRun, oneIn, SEED } from '../support/nightly.js';
+import { byTier, oneIn, SEED } from '../support/tiers.js';
 import {
   BROKEN_WORDS,
   cutOff,
@@ -438,7 +438,7 @@ describe.skipIf(!browser)('the page of a theorem', () => {
   );
 
   it('shows random theorems with symbols instead of words, and a described figure', async () => {
-    const ids = DRAWN.slice(0, byRun({ regular: 12, nightly: 40 }));
+    const ids = DRAWN.slice(0, byTier({ gate: 12, release: 40 }));
     await open('#/false', TALL);
     const screens = await page.evaluate<FirstScreen[]>(firstScreens(ids));
     expect(screens).toHaveLength(ids.length);
