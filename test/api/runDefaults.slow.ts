@@ -49,7 +49,7 @@ it('uses a tight instance only for the horizon that it was built for', () => {
   );
 });
 
-it('measures the train/test gap with 1,000 examples and 10,000 iterations', () => {
+it('measures the train/test gap with 1,000 examples and 10,000 iterations', { tags: 'release' }, () => {
   const { constants, rows } = simulateTestCase('stability/sgd-convex-uniform', {
     set: { n: 1000 },
     steps: 10_000,

@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { COMMANDS } from '../../src/cli/commandTable.js';
 import { read } from '../docs/pages.js';
 import { IS_POSIX } from '../support/platform.js';
+import { oneIn } from '../support/tiers.js';
 import { boundlab } from './boundlab.js';
 import { ExampleFolder, expectedStatus, HELP_EXAMPLES, PAGES, withoutLongSearch } from './examples.js';
 
@@ -11,7 +12,12 @@ const folder = new ExampleFolder();
 
 describe.runIf(IS_POSIX)('the examples of --help', () => {
   // everyExample.release.ts runs the other examples, mostly in the test process.
-  it.each(HELP_EXAMPLES.flatMap(([first]) => first ?? []))('boundlab %s', { timeout: 120_000 }, (line) => {
+  it.each(
+    oneIn(
+      3,
+      HELP_EXAMPLES.flatMap(([first]) => first ?? []),
+    ),
+  )('boundlab %s', { timeout: 120_000 }, (line) => {
     expect(folder.shell(`boundlab ${withoutLongSearch(line)}`)).toMatchObject({
       status: expectedStatus(line),
       stderr: expect.not.stringContaining('    at '),

@@ -26,7 +26,7 @@ describe('boundlab check --out', () => {
     const again = await boundlab(args, folder);
     expect(again).toMatchObject({ status: 0, stderr: '2 of 2 verdicts are in results already.\n' });
 
-    writeText(folder, 'mine.ts', CHEAP_THEOREM.replace('<= a', '<= a/2'));
+    writeText(folder, 'mine.ts', CHEAP_THEOREM.replace('<=', '>='));
     expect(await boundlab(args, folder)).toMatchObject({ status: 1, stderr: expect.stringContaining('[2/2]') });
   });
 

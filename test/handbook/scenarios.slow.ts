@@ -1,4 +1,4 @@
-/** Tests every scenario: its generator and its gradients. survey/scenarios.test.ts audits its constants. */
+/** Tests every scenario: its generator and its gradients. survey/scenarios.slow.ts audits its constants. */
 
 import { describe, expect, it } from 'vitest';
 import { fieldOf } from '../../src/model/problems/assumption.js';

@@ -1,4 +1,4 @@
-/** Tests the coverage, the sizes and the formulas of products. `survey/scenarios.test.ts` audits their constants. */
+/** Tests the coverage, the sizes and the formulas of products. `survey/scenarios.slow.ts` audits their constants. */
 
 import { describe, expect, it } from 'vitest';
 import { CELLS, findGaps } from '../../bench/search/combinations.js';

@@ -63,7 +63,7 @@ describe('boundlab cluster submit', () => {
     expect(mergedResults()).toBe(local.stdout);
   }, 300_000);
 
-  it('merges results with unknown inputs, but does not report them a second time', () => {
+  it('merges results with unknown inputs, but does not report them a second time', { tags: 'release' }, () => {
     const folder = folderWith({ sbatch: SBATCH, squeue: '' });
     writeFileSync(join(folder, 'mine.ts'), `export const c = process.env.C;\n${CHEAP_THEOREM}`);
     const line = 'boundlab cluster submit check mine.ts --shards 1 --wait';

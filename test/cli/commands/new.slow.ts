@@ -21,7 +21,7 @@ describe('boundlab new', () => {
     expect(stdout).toMatch(/^HOLDS {2}mine\/my-bound\.ts .*Mutants +3 of 3 killed.*Ablations +1 of 1 /s);
   });
 
-  it('writes a scenario whose declared properties hold', async () => {
+  it('writes a scenario whose declared properties hold', { tags: 'release' }, async () => {
     const folder = emptyFolder();
     await boundlab(['new', 'scenario', 'steep-valley', 'own/valley.ts'], folder);
     const { status, stdout } = await boundlab(['check', 'own/valley.ts'], folder);
@@ -46,7 +46,7 @@ describe('boundlab new', () => {
     },
   );
 
-  it('fails the check if the assumption is made stronger than its scenarios', async () => {
+  it('fails the check if the assumption is made stronger than its scenarios', { tags: 'release' }, async () => {
     const folder = emptyFolder();
     await boundlab(['new', 'assumption', 'my-own'], folder);
     const text = readFileSync(join(folder, 'my-own.ts'), 'utf8');

@@ -14,7 +14,7 @@ describe('a program that hangs', () => {
     import { program } from 'boundlab/external';
     export default theorem({ assumes: ['convex', 'minimizer'], method: program(${JSON.stringify(command)}, {}, ${options}), claim: 'gap >= 0' });`;
 
-  it.each(['SIGINT', 'SIGKILL'] as const)('is ended by %s to boundlab', async (signal) => {
+  it.each(['SIGINT', 'SIGKILL'] as const)('is ended by %s to boundlab', { tags: 'release' }, async (signal) => {
     const folder = emptyFolder();
     writeText(folder, 'hangs.ts', theorem('{}'));
     const { process: running, ended } = start(['check', './hangs.ts'], folder);

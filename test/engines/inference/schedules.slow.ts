@@ -15,13 +15,13 @@ const answersTo = (underTest: TheoremUnderTest, options: AnswerOptions) =>
   answerQuestions(underTest, options).map(({ answer }) => answer);
 
 describe('an optimized schedule', () => {
-  it('is linear decay to zero for Lipschitz functions, with its bound', () => {
+  it('is linear decay to zero for Lipschitz functions, with its bound', { tags: 'release' }, () => {
     const [schedule, bound] = answersTo(asked('lipschitz(G)'), { proof: false });
     expect(schedule).toMatchObject({ status: 'fits', formula: '(T - k)*D/(sqrt(T + 1)*(T + 1)*G)' });
     expect(bound).toMatchObject({ status: 'certified', bound: 'G*D/sqrt(k + 1)' });
   });
 
-  it('has the best known values for smooth ones', () => {
+  it('has the best known values for smooth ones', { tags: 'release' }, () => {
     const [{ status, schedules = [] }] = answersTo(asked('smooth(L)'), { proof: false });
     expect(status).toBe('none');
     // Grimmer, Shu & Wang 2024; Zhang & Jiang 2024

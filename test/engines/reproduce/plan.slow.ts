@@ -87,6 +87,7 @@ const BROKEN: [string, string[]][] = [
 
 it.each(byTier({ gate: BROKEN.slice(0, 3), release: BROKEN }))(
   'exceeds the bound of %s with a broken method',
+  { tags: 'release' },
   (id, steps) => {
     const broken = { ...library.theorems[id], checked: undefined, method: method({ title: 'Broken', steps }) };
     expect(measureRate(broken).status).toBe('bound exceeded');

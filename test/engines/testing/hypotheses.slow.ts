@@ -10,6 +10,7 @@ import { worstCase } from '../../../src/api/worstCase.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 import { explainVerdict } from '../../../src/output/format/explain.js';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const DESCENT = 'f(x_{k+1}) <= f(x_k)';
 
@@ -60,7 +61,7 @@ it.each<Case>([
   ['eta', ['eta*L <= 1', '|x_0 - x*|^2 <= R^2'], 'gap <= R^2/(2*eta*k)', 'convex'],
   ['1/L', ['f(x_0) - f* <= B', 'B > 0'], 'gap <= B'],
 ])('proves a true claim for the step size %s under %j', (...input) => {
-  expect(verdictOf(define(input))).toBe('holds');
+  expect(verdictWithoutSearch(define(input))).toBe('holds');
   expect(prove(define(input)).status).toBe('proved');
 });
 

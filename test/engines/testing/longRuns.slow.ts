@@ -168,7 +168,7 @@ describe('the exponent of a size', () => {
     expect(parameters?.N).toBeGreaterThan(32);
   });
 
-  it('grows the inverse spectral gap, and reports it', () => {
+  it('grows the inverse spectral gap, and reports it', { tags: 'release' }, () => {
     const verdict = check('decentralized/al-dsgd');
     expect(verdict.search?.maxInverseSpectralGap).toBeGreaterThan(11);
     expect(evidenceRows(verdict)[0][1]).toContain('inverse spectral gap');

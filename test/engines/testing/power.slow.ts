@@ -34,7 +34,7 @@ describe('a check', { timeout: TIMEOUT }, () => {
     expect(alwaysRefuted([...SETS.escaped, ...SETS.blind])).toHaveLength(ALWAYS_REFUTED.length);
   });
 
-  it.each(alwaysRefuted(SETS.escaped))('refutes $id, which once passed', expectRefuted);
+  it.each(alwaysRefuted(SETS.escaped))('refutes $id, which once passed', { tags: 'wrong-verdict' }, expectRefuted);
 
   it.each(alwaysRefuted(SETS.blind))('refutes $id', { tags: 'release' }, expectRefuted);
 

@@ -56,6 +56,7 @@ it('is inconclusive about a false bound on the gap of a method with continuous n
 
 it.each(['stability/sgd-convex-uniform', 'stability/local-sgd-convex'])(
   'tests %s with hundreds of iterations and dozens of examples',
+  { tags: 'release' },
   (id) => {
     const { verdict, search } = check(id);
     expect(verdict).toBe('holds');

@@ -73,7 +73,7 @@ describe('with n = 2, c = 3, u = (1, -2) and v = (3, 4), the formula', () => {
     [tex`\mathrm{c`, '"{" is not a closed group'],
     [tex`c + \bar`, tex`"\bar" is not a command with an argument`],
     [tex`\int c`, 'Integrals are not supported'],
-    [tex`\mine c`, 'needs its definition in the paper'],
+    [tex`\mine c`, 'Replace a macro of your own by its definition'],
     ['c # 2', '"#" is not part of the formula language'],
     ['c + 1)', 'this ")" closes no bracket'],
     ['v_', 'expected a subscript, got the end of the formula'],

@@ -63,7 +63,7 @@ describe('a refused statement', () => {
     expect(errorOf(descent({ where: ['D > 0', '|x_0 - x*| <= D'] }))).toBeUndefined();
   });
 
-  it('often has a suggestion', () => {
+  it('often has a suggestion', { tags: 'release' }, () => {
     expect(REFUSED.filter((spec) => errorOf(spec)?.suggestions.length).length).toBeGreaterThan(80);
   });
 });

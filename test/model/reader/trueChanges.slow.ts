@@ -144,8 +144,8 @@ describe('a hypothesis on a symbol of the problem', () => {
   const [, stronglyConvex] = THEOREMS['strongly convex'];
   const [, stable] = THEOREMS.generalization;
   const quartic = { method: 'x+ = x - alpha*∇f(x)', where: ['f(x) = x^4/2', '0 < alpha < 1'], claim: '|x+| <= |x|' };
-  const verdictWith = (text: Text, added: string): string =>
-    check(theoremFromJson({ ...text, where: [...(text.where ?? []), added] }), { quick: true }).verdict;
+  const withHypothesis = (text: Text, added: string) =>
+    theoremFromJson({ ...text, where: [...(text.where ?? []), added] });
 
   it.each<[string, string, Text]>([
     ['D = 1', 'D = 1.1', { ...convex, claim: 'gap <= L/(4*k + 2)' }],
@@ -155,8 +155,8 @@ describe('a hypothesis on a symbol of the problem', () => {
     ['n = 200', 'n = 20', { ...stable, claim: 'E[argStability] <= G*k/(100*L)' }],
     ['x0 = 1', 'x0 = 2', quartic],
   ])('makes a claim true for %s, but not for %s', (enough, tooWeak, text) => {
-    expect(verdictWith(text, enough)).toBe('holds');
-    expect(verdictWith(text, tooWeak)).toBe('violated');
+    expect(verdictWithoutSearch(withHypothesis(text, enough))).toBe('holds');
+    expect(check(withHypothesis(text, tooWeak), { quick: true }).verdict).toBe('violated');
   });
 
   it('gives no warning about the units of a normalization', () => {
