@@ -8,20 +8,12 @@ import {
   splitDented,
   tiltedDented,
   tiltedLopsidedSquares,
-  unevenSigns,
   uniformRing,
 } from 'boundlab/scenarios';
-import { faintNoise, lazyClique, ring, scaledNoise, unequal } from './shared/problems.js';
+import { faintNoise, lazyClique, ring, scaledNoise, THREE_SCALES, unequal } from './shared/problems.js';
 import { againstExamples, againstNT, againstT, upTo } from './shared/sweeps.js';
 
-/**
- * Two coordinates settle in all fitted runs, and the third stays in its concave part. With many scales, the decrease of f
- * would grow like log T, and the exponent would lag by almost the whole tolerance.
- */
-const threeScales = on(
-  tiltedDented({ d: 3, spread: 2000, start: 1, n: 2, tilt: 0.2 }),
-  unevenSigns({ size: 1, spread: 2000 }),
-);
+const threeScales = tiltedDented({ ...THREE_SCALES, n: 2, tilt: 0.2 });
 
 export default {
   name: 'D-PSGD',
@@ -73,7 +65,7 @@ export default {
       variant: 'only T varied',
       improvesOn: 'one worker',
       rate: {
-        on: ({ T }) => on(threeScales, lazyClique(2), { eta: 0.6 / Math.sqrt(T) }),
+        on: ({ T }) => on(threeScales, scaledNoise(1), lazyClique(2), { eta: 0.6 / Math.sqrt(T) }),
         ...againstT(2048, 65_536),
         points: 4,
         runs: 2,
