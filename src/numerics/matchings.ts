@@ -38,10 +38,13 @@ export function drawMixingMatrix(
   const isActive = rates.map((rate) => bernoulli(random, rate, total));
   const zero = of(0);
   return weights.map((row, i) => {
-    const links = row.map((weight, j) =>
-      i !== j && isActive[matchingOf(i, j, row.length)] ? mul(factor, weight) : zero,
-    );
-    links[i] = links.reduce((rest, link) => sub(rest, link), of(1));
+    const links = row.slice();
+    let rest = of(1);
+    for (let j = 0; j < row.length; j++) {
+      links[j] = i !== j && isActive[matchingOf(i, j, row.length)] ? mul(factor, row[j]) : zero;
+      rest = sub(rest, links[j]);
+    }
+    links[i] = rest;
     return links;
   });
 }

@@ -67,7 +67,7 @@ function withoutLayout(all: readonly Token[], text: string): Token[] {
     const last = result.at(-1);
     const next = tokens[i + 1];
     const isRowBreak = token.text === ';' && text[token.from] === '\\';
-    const isInside = last && last.is === 'sign' && [...'+-*/=<>;([', '<=', '>='].includes(last.text);
+    const isInside = isRowBreak && last?.is === 'sign' && [...'+-*/=<>;([', '<=', '>='].includes(last.text);
     if (token.text === '\\begin') isInCases = true;
     if (token.text === '\\end') isInCases = false;
     // A row of cases may start with a sign.
