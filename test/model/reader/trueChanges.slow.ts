@@ -146,6 +146,8 @@ describe('a hypothesis on a symbol of the problem', () => {
   const quartic = { method: 'x+ = x - alpha*∇f(x)', where: ['f(x) = x^4/2', '0 < alpha < 1'], claim: '|x+| <= |x|' };
   const withHypothesis = (text: Text, added: string) =>
     theoremFromJson({ ...text, where: [...(text.where ?? []), added] });
+  const verdictWith = (text: Text, added: string): string =>
+    check(withHypothesis(text, added), { quick: true }).verdict;
 
   it.each<[string, string, Text]>([
     ['D = 1', 'D = 1.1', { ...convex, claim: 'gap <= L/(4*k + 2)' }],
@@ -156,7 +158,7 @@ describe('a hypothesis on a symbol of the problem', () => {
     ['x0 = 1', 'x0 = 2', quartic],
   ])('makes a claim true for %s, but not for %s', (enough, tooWeak, text) => {
     expect(verdictWithoutSearch(withHypothesis(text, enough))).toBe('holds');
-    expect(check(withHypothesis(text, tooWeak), { quick: true }).verdict).toBe('violated');
+    expect(verdictWith(text, tooWeak)).toBe('violated');
   });
 
   it('gives no warning about the units of a normalization', () => {
