@@ -13,11 +13,11 @@ export default theorem({
   method: wolfeBfgs({ c1: '1/4', c2: '1 - 1/(2*kappa)', M: 'L' }),
   when: 'kappa > 1',
   claim: 'gap <= (2*(kappa^(d/k) - 1))^k*kappa*Delta when k >= 1',
-  standing:
-    'derived: The estimate B of the Hessian A stays between A and kappa A. So the unit step gains at least half of the initial slope, and leaves at most 1 - 1/kappa of it, and the search accepts it. Square the claim "sharper" of second-order/bfgs-superlinear-rodomanov-nesterov.',
+  standing: 'derived: docs/explanation/line-searches.md#bfgs-on-quadratics',
 
   proofIdea:
-    'The line search always accepts the unit step, for which Rodomanov and Nesterov bound the Newton decrement.',
+    'The line search always accepts the unit step. A step that contracts little lowers the determinant of the ' +
+    'Hessian estimate by a large factor, and all these factors multiply to at most $\\kappa^d$.',
   mutants: {
     '(kappa^(1/k) - 1)^k*kappa*Delta': {
       counterexample: on(quadratic({ spectrum: [0.05, 0.136, 0.368, 1], start: [3, 1, 1, 1] }), { T: 10 }),
@@ -33,6 +33,9 @@ export default theorem({
   },
   examples: valley(),
   testRanges: { T: '1..12' },
+  notes:
+    'The rate for unit steps is attributed to Rodomanov and Nesterov, whose paper we have not seen. The first ' +
+    'author’s slides have the exponent 13 d/(6 k) in place of d/k. The derivation therefore uses neither statement.',
   tier: 'core',
 });
 

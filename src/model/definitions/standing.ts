@@ -19,7 +19,7 @@ export interface Standing {
   readonly seen?: string;
   /** How the hypotheses are weaker than those of that source. */
   readonly differs?: string;
-  /** For a derived claim: the argument, or the section of docs/explanation/derivations.md that has it. */
+  /** For a derived claim: the argument, or the section of a page in docs/explanation that has it. */
   readonly derivation?: string;
 }
 

@@ -1,6 +1,6 @@
 /**
  * Typesets the derivation of a bound of ours. It is the text of the claim's `derived:` standing, followed by each section
- * of docs/explanation/derivations.md to which that text, or one of those sections, refers.
+ * of docs/explanation to which that text, or one of those sections, refers. The sections keep their order.
  */
 
 import { escaped } from '../../common/escaped.js';
@@ -10,17 +10,20 @@ import { DERIVATIONS } from './derivations.generated.js';
 import { prose } from './prose.js';
 import { typesetText } from './typesetText.js';
 
-const REFERENCE = /docs\/explanation\/derivations\.md#([\w-]*)/g;
+const REFERENCE = /(docs\/explanation\/[\w-]+\.md)#([\w-]*)/g;
 const LINK = /\[([^\]]*)\]\(#([\w-]*)\)/g;
 
-const [INTRODUCTION, ...SECTIONS] = DERIVATIONS.split(/^## /m).map((text) => {
-  const [title, ...paragraphs] = text.trim().split(/\n\n|\n(?=- )/);
-  return { anchor: title.toLowerCase().replace(/\W+/g, '-'), title, paragraphs };
+const SECTIONS = Object.entries(DERIVATIONS).flatMap(([page, markdown]) => {
+  const [[, conventions], ...sections] = markdown.split(/^## /m).map((text) => text.trim().split(/\n\n|\n(?=- )/));
+  return sections.map(([title, ...paragraphs]) => {
+    const anchor = title.toLowerCase().replace(/\W+/g, '-');
+    return { page, conventions, anchor, title, paragraphs };
+  });
 });
 
-function sectionAt(anchor: string) {
-  const section = SECTIONS.find((candidate) => candidate.anchor === anchor);
-  if (!section) throw new Error(`docs/explanation/derivations.md has no section "${anchor}"`);
+function sectionAt(page: string, anchor: string) {
+  const section = SECTIONS.find((candidate) => candidate.page === page && candidate.anchor === anchor);
+  if (!section) throw new Error(`${page} has no section "${anchor}"`);
   return section;
 }
 
@@ -38,15 +41,15 @@ function paragraphHtml(markdown: string): string {
 export function derivationHtml({ standing }: Pick<Claim, 'standing'>): string | undefined {
   if (standing?.kind !== 'derived') return undefined;
   const { derivation } = standing;
-  const sections = new Set([...derivation.matchAll(REFERENCE)].map(([, anchor]) => sectionAt(anchor)));
-  for (const { paragraphs } of sections)
-    for (const [, , anchor] of paragraphs.join().matchAll(LINK)) sections.add(sectionAt(anchor));
+  const sections = new Set([...derivation.matchAll(REFERENCE)].map(([, page, anchor]) => sectionAt(page, anchor)));
+  for (const { page, paragraphs } of sections)
+    for (const [, , anchor] of paragraphs.join().matchAll(LINK)) sections.add(sectionAt(page, anchor));
   const isReference = derivation.replace(REFERENCE, '') === '';
-  const own = derivation.replace(REFERENCE, (_, anchor) => `the section “${sectionAt(anchor).title}”`);
+  const own = derivation.replace(REFERENCE, (_, page, anchor) => `the section “${sectionAt(page, anchor).title}”`);
   return [
     ...(isReference ? [] : [`<p>${escaped(prose(own))}</p>`]),
-    ...(sections.size > 0 ? [paragraphHtml(INTRODUCTION.paragraphs[0])] : []),
-    ...[...sections].flatMap(({ title, paragraphs }) => [
+    ...new Set([...sections].map(({ conventions }) => paragraphHtml(conventions))),
+    ...SECTIONS.filter((section) => sections.has(section)).flatMap(({ title, paragraphs }) => [
       `<h3>${escaped(title)}</h3>`,
       ...paragraphs.map(paragraphHtml),
     ]),
