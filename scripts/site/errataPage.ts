@@ -8,18 +8,21 @@ import { falseClaimIds } from '../../theorems/index.generated.js';
 
 const INTRODUCTION = `# Errata
 
-This page lists errors and misprints in published bounds. Most concern a constant or a step size, and leave the main result of the paper intact.
-The three bounds on quasi-Newton methods fail under the usual reading of an assumption, which their entries explain.
+This page gives executable counterexamples to ten statements in nine papers.
+Two are known errors, in the regret bounds of Adam and AdaBound.
+The other eight are slips that leave the rate intact, and three of those need the usual reading of an assumption.
 
 The authors have not been contacted. Each entry names the version that we read, and other versions may be correct. If we have misread a statement, please open an issue.
 
 The statements use our symbols and the [formula language](formulas.md): k counts the iterations, \`gap\` is \`f(x_k) - f*\`, and \`Delta\` is the initial gap.
 The corrections are ours unless the entry says otherwise. They are derived by hand and tested, but not proved by machine.
-Each command refutes the statement as its entry gives it, and tests the correction if there is one. \`npm run update -- reference\` generates this page from the [handbook](handbook.md).`;
+Each command refutes the statement as its entry gives it, and tests the correction if there is one.
+Its report begins with \`REFUTED AS EXPECTED\`, and the verdict below that is about the other claims of the file.
+\`npm run update -- reference\` generates this page from the [handbook](handbook.md).`;
 
 const HEADINGS: Readonly<Record<ErratumSpec['kind'], string>> = {
-  error: '## Errors\n\nThe bound or the method has to change.',
-  misprint: '## Misprints\n\nThe proof in the paper has the correct formula, and the intended result stands.',
+  error: '## Errors that affect a main result\n\nOthers found both errors before us.',
+  slip: '## Slips\n\nA constant, a step size or a condition has to change, and the rate survives.',
 };
 
 /** A false claim of the handbook that a publication states. */

@@ -658,7 +658,7 @@ describe.skipIf(!browser)('false claims', () => {
   it('are called published only if they have a source', async () => {
     await open('#/false');
     const list = (name: string) => page.getByRole('region', { name }).textContent();
-    expect(await list('Published errors')).toContain('A claim of Mukkamala, Hein 2017, Theorem 2.1');
+    expect(await list('Slips')).toContain('A claim of Mukkamala, Hein 2017, Theorem 2.1');
     // A typeset formula has no spaces in its text.
     const summary = mathText(theorems[ERRATUM].summary!).replaceAll(' ', '');
     expect((await list('Common beliefs'))!.replaceAll(' ', '')).toContain(summary);

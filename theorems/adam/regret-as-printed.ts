@@ -39,15 +39,18 @@ export default theorem({
         setting:
           'Adam runs on convex losses with bias correction and the step sizes α/√t. We state all three terms of the ' +
           'bound for `beta1 = 0` and ε = 0. The source assumes that the distances between the iterates are bounded. ' +
-          'As Reddi, Kale and Kumar (2018) do, we add a projection to ensure this. The feasible set is a box with ' +
-          'sides of at most `Dinf`, so `d*Dinf^2` is the source’s D². `Ginf` bounds the entries of the gradients, v ' +
-          'is the second moment before its bias correction, and Q sums the norms of the d coordinates’ gradient ' +
-          'histories. The decay `lambda` of `beta1` does not affect this run.',
+          'As Reddi, Kale and Kumar (2018) do, we add a projection to ensure this; the second example does without ' +
+          'it. The feasible set is a box with sides of at most `Dinf`, so `d*Dinf^2` is the source’s D². `Ginf` ' +
+          'bounds the entries of the gradients, v is the second moment before its bias correction, and Q sums the ' +
+          'norms of the d coordinates’ gradient histories. The decay `lambda` of `beta1` does not affect this run.',
         counterexample:
           'Reddi et al. found this error, and the losses are from their Theorem 1. Repeat the losses 3x, −x, −x on ' +
           '[−1, 1] from x = 1, with α = 0.5, `beta2 = 0.1` and `lambda = 0.01`. The two small gradients undo the ' +
           'step of the large gradient, so x = 1 after each period, while the best point is −1. After 300 rounds the ' +
-          'regret is 208, and the bound is 136. The regret grows like k, and the bound like √k.',
+          'regret is 208, and the bound is 136. The regret grows like k, and the bound like √k. The bound also ' +
+          'fails without a projection. Repeat the convex losses 3|x + 1|, max(1 − x, 0), max(1 − x, 0) on ℝ, with ' +
+          'the same start and parameters. The iterates stay near 1. After 600 rounds the regret is 417 and the ' +
+          'bound is 132, where D is the diameter of the iterates and the best point −1.',
         consequence:
           'The average regret need not tend to 0, so Corollary 4.2 fails too. We offer no corrected bound; Reddi et ' +
           'al. change the method to AMSGrad. The example does not use the default parameters, and Adam has other ' +

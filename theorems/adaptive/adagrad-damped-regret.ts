@@ -6,7 +6,8 @@ export default theorem({
   summary:
     'For convex losses on a box, the damping $\\delta$ adds $\\frac{d\\delta D_\\infty^2}{2\\alpha}$ to the ' +
     'regret bound of AdaGrad',
-  notes: 'Mukkamala and Hein restate the bound of Duchi et al. without this term. The correction is ours.',
+  notes:
+    'Mukkamala and Hein restate the bound of Duchi et al. without this term. Their own Theorem 4.1 has such a term.',
   source: ['mukkamala2017, Theorem 2.1', 'duchi2011'],
 
   assumes: ['online-losses', 'box(Dinf)'],
@@ -20,7 +21,7 @@ export default theorem({
     'regret <= (Dinf^2/(2*alpha) + alpha)*sum_i sqrt(v[i])': {
       source: 'mukkamala2017, Theorem 2.1',
       erratum: {
-        kind: 'error',
+        kind: 'slip',
         seen: 'The first author’s copy of the ICML 2017 paper.',
         setting:
           'AdaGrad divides the gradient by `sqrt(v) + delta`, where v is the sum of the squared gradients. The ' +
@@ -28,7 +29,9 @@ export default theorem({
         counterexample:
           'Take four rounds of the loss x on [0, 1] from x = 1, with α = 1 and δ = 100. Each step is about 0.01, so ' +
           'the regret is 3.94. The bound is 1.5·√4 = 3.',
-        correction: 'The term of the damping is missing. Our correction adds it:',
+        correction:
+          'The term of the damping is missing. The paper itself points to the correction: its Theorem 4.1 has a ' +
+          'term in δ, and is said to recover Theorem 2.1 up to the damping. With that term, the bound is:',
         consequence:
           'The order √T survives, and the missing term is negligible for the usual small δ. The theorem restates a ' +
           'result of Duchi et al. as background, and is not one of the paper’s own results.',

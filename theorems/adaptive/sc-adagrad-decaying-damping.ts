@@ -36,7 +36,7 @@ export default theorem({
     'regret <= start + alpha/2*(logs - (log(b) - a*Ginf^2) + a*b/(1 + log(a*b))*decay) when k >= 1': {
       source: 'mukkamala2017, Corollary 3.1',
       erratum: {
-        kind: 'error',
+        kind: 'slip',
         seen: 'The first author’s copy of the ICML 2017 paper.',
         setting:
           'SC-Adagrad divides the gradient by `v + b*exp(-a*v)`, where v is the sum of the squared gradients. The ' +
@@ -44,13 +44,13 @@ export default theorem({
           'each of the d coordinates.',
         counterexample:
           'Take one round of the loss x²/2 on [0, 1] from x = 1, with `alpha = Ginf = Dinf = 1`, a = 0.35 and b = ' +
-          '1. The regret is 0.5, and the bound is 0.5 + (0.533 + 0.35 − 2.075)/2 = −0.096. For the second error, ' +
+          '1. The regret is 0.5, and the bound is 0.5 + (0.533 + 0.35 − 2.075)/2 = −0.096. For the second slip, ' +
           'take ‖x‖²/2 on the unit cube with d = 10 from the first unit vector, with a = 10 and b = 0.1. The regret ' +
           'is again 0.5, and the bound is −3.21.',
         correction:
-          'There are two errors. The last term is negative for ab < 1/e, because it uses the minimum of the ' +
-          'denominator over all v instead of v ≥ 0. Also, the term with log b occurs once for each coordinate. Our ' +
-          'correction is:',
+          'There are two slips. The last term is negative for ab < 1/e, because it uses the minimum of the ' +
+          'denominator over all v instead of v ≥ 0. Both settings of the paper’s experiments, ab = 0.1 and ab = ' +
+          '0.01, are in this range. Also, the term with log b occurs once for each coordinate. Our correction is:',
         consequence:
           'The logarithmic regret survives. The bound for a constant damping is not affected, and passes our tests ' +
           'as `adaptive/sc-adagrad`.',

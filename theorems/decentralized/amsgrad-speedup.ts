@@ -28,7 +28,7 @@ export default theorem({
     'mean_{j<T} |∇f(x_j)|^2/sqrt(eps) <= first/sqrt(N) + rest when 16*L <= sqrt(eps*T*d)': {
       source: 'chen2022, Theorem 3',
       erratum: {
-        kind: 'misprint',
+        kind: 'slip',
         seen:
           'Proceedings of Machine Learning Research, volume 189 (ACML 2022), page 9 of the paper, and its ' +
           'supplement.',
@@ -38,7 +38,9 @@ export default theorem({
           'descent with the step size α/√ε.',
         counterexample:
           'Take the Huber function with L = G = 1 from x = 2, with N = T = ε = 100. Every gradient is 1, so the ' +
-          'left side is 0.1. The bound is 0.06 + 0.0076 = 0.0676.',
+          'left side is 0.1. The bound is 0.06 + 0.0076 = 0.0676. The paper treats ε as small, and the failure does ' +
+          'not need ε > G². With ε = 1, N = 100 and T = 10,000, from x = 101, the left side is 1 and the bound is ' +
+          '0.478.',
         correction:
           'The intended step size is √N/√(Td), as in Corollary 1, from which the proof starts. With the printed ' +
           'step size, the first term loses its factor 1/√N:',

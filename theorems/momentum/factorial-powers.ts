@@ -56,7 +56,7 @@ export default theorem({
     'gap <= (R^2/eta + 2*eta*G^2)/2*p*(k + 1/2)/(k + 1) when s == 1': {
       source: 'defazio2021, Theorem 2',
       erratum: {
-        kind: 'misprint',
+        kind: 'slip',
         seen: 'Proceedings of Machine Learning Research, volume 157 (2021), page 8 of the paper, and its supplement.',
         setting:
           'The step size is ηp with p = Γ(k + 1/2)/Γ(k + 1), and the new point has the weight 1/(k + s). The ' +
@@ -64,9 +64,11 @@ export default theorem({
           'feasible set. Ours is the diameter, and the two agree in the first example. We state the case of exact ' +
           'subgradients.',
         counterexample:
-          'Take f = |x − 0.01| on [0, 1] from x = 0, with G = R = 1 and the recommended η = 1/√2. One step leads ' +
-          'to x = 1, so the gap is 0.99, and the bound is 0.940. For the radius, take f = x on [−1, 1] from x = 1 ' +
-          'with η = 1/4. After one step the gap is 1.557, and the bound with the source’s R = 1 is 1.496.',
+          'Take f = |x − 0.01| on [0, 1] from x = 0, with G = R = 1 and the recommended η = 1/√2. One step leads to ' +
+          'x = 1, so the gap is 0.99, and the bound is 0.940. For the radius, take f = x on [−1, 1] from x = 1 with ' +
+          'η = 1/4. After one step the gap is 1.557, and the bound with the source’s R = 1 is 1.496. Theorem 9 of ' +
+          'the supplement has another R, the radius of a ball around x_0. The second example does not refute that ' +
+          'version.',
         correction:
           'There are two slips. The proof (Theorem 9 of the supplement) has c_k = 1/(k + 1), where the statement ' +
           'has c_{k+1}. It also uses R as a bound on the distances to the minimizer. With s = 2 and the diameter, ' +

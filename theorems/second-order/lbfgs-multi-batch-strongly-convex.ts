@@ -31,8 +31,8 @@ export default theorem({
     'gap <= (1 - 2*alpha*a*mu)^k*Delta + (1 - (1 - alpha*a*mu)^k)*alpha*b^2*G^2*L/(4*a*mu)': {
       source: 'berahas2016, Theorem 3.2',
       erratum: {
-        kind: 'misprint',
-        seen: 'arXiv:1605.06049v2.',
+        kind: 'slip',
+        seen: 'The preprint arXiv:1605.06049v2, not the version in the proceedings.',
         setting:
           'The function is μ-strongly convex and L-smooth. The method is `x+ = x - alpha*H*∇f(x)`, and the ' +
           'eigenvalues of H lie between a and b. The source assumes that G² bounds the second moment of the ' +

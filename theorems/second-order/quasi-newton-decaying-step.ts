@@ -30,15 +30,15 @@ export default theorem({
     'gap <= max(L*(b*beta*G)^2/(2*(2*a*mu*beta - 1)), Delta)/(k + 1)': {
       source: 'byrd2016, Theorem 3.2',
       erratum: {
-        kind: 'error',
+        kind: 'slip',
         seen: 'The preprint of 17 February 2015, not the journal version.',
         setting:
           'The function is μ-strongly convex and L-smooth. The method is `x+ = x - beta/(k + 1)*H*∇f(x)`, and the ' +
           'eigenvalues of H lie between a and b. Our k + 1 is the source’s k. Assumption (3.14) bounds the second ' +
           'moment of the gradients by G². Its text says “for all w”, which no strongly convex function allows, but ' +
           'its formula has the iterate. The bound fails under the usual reading, in which G bounds the gradients ' +
-          'along the run. Here that reading is almost literal. We state the case of exact gradients, where G is ' +
-          'their largest norm so far.',
+          'along the run. Read with “for all w”, the theorem is vacuous, and not false. We state the case of exact ' +
+          'gradients, where G is their largest norm so far.',
         counterexample:
           'Take f = x²/2 from x = 1 with β = 2. L-BFGS has H = 1, so the iterates are 1, −1, 0, and a = b = G = 1. ' +
           'After one step the gap is 1/2, and the bound is 1/3. With the strict eigenvalue bounds 0.99 and 1.01 for ' +

@@ -30,7 +30,7 @@ export default theorem({
     'mean_{j<k} gap_j <= theta*Delta when k >= 1 and 0 < theta < 1': {
       source: 'reddi2015, Theorem 2',
       erratum: {
-        kind: 'error',
+        kind: 'slip',
         seen: 'The NeurIPS 2015 proceedings, page 6 of the paper, without the supplement.',
         setting:
           'The delays are at most τ, and the only condition on the step size is 0 < θ < 1. We state one epoch of ' +
@@ -41,7 +41,9 @@ export default theorem({
           'times the initial one. The delay need not exceed the epoch: along the flat axis of a quadratic with L ' +
           '= 1 and μ = 0.04, and with τ = k = 100, the ratio is 0.69 and θ = 0.16.',
         correction: 'A negative denominator b can also give 0 < θ < 1. Our correction excludes it:',
-        consequence: 'Only a condition is missing. The step size that the paper recommends satisfies it.',
+        consequence:
+          'Neither the bound nor the method changes. Most readers take a denominator to be positive, and the ' +
+          'examples do not refute that reading. The step size that the paper recommends satisfies the condition.',
       },
     },
   },

@@ -37,6 +37,7 @@ export const INCONCLUSIVE: Headline = {
   remark: 'the tests could not decide',
 };
 
+const REFUTED: Headline = { label: 'REFUTED AS EXPECTED', remark: 'a known false claim' };
 const BOUNDED: Headline = { label: 'BOUNDED', remark: 'the constant levels off; not proved' };
 const GROWS: Headline = { label: 'GROWS', remark: 'evidence that no constant works; not a counterexample' };
 
@@ -60,7 +61,7 @@ export function headline(verdict: Verdict): Headline {
   if (state === 'wrong') return { label: 'CHECK FAILED', remark: 'no counterexample found, but a stage failed' };
   if (state === 'inconclusive') return verdict.order?.status === 'grows' ? GROWS : INCONCLUSIVE;
   const asserted = assertedClaims(verdict);
-  if (asserted.length === 0) return { label: 'REFUTED AS EXPECTED', remark: 'a known false claim' };
+  if (asserted.length === 0) return REFUTED;
   if (asserted.every(({ order }) => order)) return BOUNDED;
   const proved = asserted.filter((claim) => isClaimProved(verdict, claim)).length;
   const subject = asserted.every(({ vacuous }) => vacuous) ? '' : 'partly ';
@@ -97,6 +98,18 @@ export function headlineLines(
   return `${label}${rest}  (${remark})`.length <= COLUMNS ? [`${first}  (${remark})`] : [first, `  (${remark})`];
 }
 
+/** If a theorem passes, the refutation of its known false claims precedes the verdict on its other claims. */
+function verdictLines(verdict: Verdict, name: string, highlight: ExplanationOptions['highlight']): string[] {
+  const others = assertedClaims(verdict).length;
+  const refuted = verdict.claims.length - others;
+  if (refuted === 0 || others === 0 || verdictStatus(verdict) !== 'as expected')
+    return headlineLines(headline(verdict), name, highlight);
+  return [
+    ...headlineLines({ ...REFUTED, remark: plural(refuted, 'known false claim') }, name, highlight),
+    ...headlineLines(headline(verdict), plural(others, 'other claim'), highlight),
+  ];
+}
+
 /**
  * Formats a verdict as `boundlab check` prints it.
  *
@@ -106,7 +119,7 @@ export function headlineLines(
 export function explainVerdict(verdict: Verdict, options: ExplanationOptions = {}): string {
   const { name, unused = [], highlight, commands = true } = options;
   const header = [
-    ...headlineLines(headline(verdict), name ?? verdict.id, highlight),
+    ...verdictLines(verdict, name ?? verdict.id, highlight),
     ...claimLines(verdict),
     // `argument`, the name of the theorem on the command line, is set only for a user's own theorem. Its author should
     // see how the formulas were parsed.

@@ -25,7 +25,7 @@ describe('falseClaims', () => {
     const wrong = (falseClaim: object) => () => theorem({ ...text, falseClaims: { 'gap <= 0': falseClaim as never } });
     expect(wrong({ source: 'folklore', scal: '1' })).toThrow(/Did you mean "scale"/);
     expect(wrong({ source: 'folklore', erratum: { settin: '1' } })).toThrow(/Did you mean "setting"/);
-    expect(wrong({ source: 'folklore', erratum: { kind: 'typo' } })).toThrow(/'error' or 'misprint'/);
+    expect(wrong({ source: 'folklore', erratum: { kind: 'typo' } })).toThrow(/'error' or 'slip'/);
     expect(wrong({ scale: '1' })).toThrow(/has no source/);
   });
 });

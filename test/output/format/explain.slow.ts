@@ -51,6 +51,14 @@ describe('the headline', () => {
   ])('tells whether the known false claim %s was refuted', (claim, pattern) => {
     expect(explain(theorem({ ...DESCENT, falseClaims: { [claim]: 'folklore' } }))).toMatch(pattern);
   });
+
+  it.each([
+    [TIGHT, /^REFUTED AS EXPECTED {2}mine {2}\(1 known false claim\)\nHOLDS {2}1 other claim /],
+    ['gap <= L*D^2/100', /^VIOLATED {2}mine\n/],
+  ])('begins with the refutation of a known false claim only if the claim %s passes', (claim, pattern) => {
+    const falseClaims = { 'gap <= L*D^2/(k + 1)^2': 'folklore' } as const;
+    expect(explain(theorem({ ...DESCENT, claim, falseClaims }))).toMatch(pattern);
+  });
 });
 
 describe('a counterexample', () => {

@@ -70,8 +70,8 @@ export function Conclusions({ survey }: { readonly survey: SurveyGrid }) {
         )}
         {falseBounds.length > 0 && (
           <li>
-            <b>False as printed:</b> <a href={hashOf('false')}>{countText(falseBounds.length, 'published bound')}</a>,
-            misprints included, have a counterexample:{' '}
+            <b>Errata:</b> <a href={hashOf('false')}>{countText(falseBounds.length, 'published statement')}</a> have a
+            counterexample. Most are slips that leave the rate intact, and some need the usual reading of an assumption:{' '}
             {falseBounds.map(({ id, falseClaim, claimedIn }, i) => [
               i > 0 && '; ',
               <a key={id} href={hashOf('theorem', id, { claim: String(falseClaim) })}>
