@@ -3,6 +3,7 @@
 import { formatOf } from '../../engines/external/floatPrecision.js';
 import type { Problem } from '../../model/problems/problem.js';
 import { EXTERNAL_ULPS } from '../../model/simulation/tolerances.js';
+import { floatField } from '../../numerics/spaces/float64.js';
 import { oraclesOf } from '../problems.js';
 
 type Point = readonly number[];
@@ -20,8 +21,8 @@ const TINY_STEP = 1e-100;
 const maxNorm = (x: Point): number => x.reduce((largest, entry) => Math.max(largest, Math.abs(entry)), 0);
 
 /** Tests whether a point is in the domain of the problem's penalty. */
-export const isFeasible = (problem: Problem, x: Point): boolean =>
-  !problem.proximal || oraclesOf(problem).penalty(x) < Infinity;
+export const isFeasible = ({ proximal }: Problem, x: Point): boolean =>
+  !proximal || floatField.toNumber(proximal.value(floatField, x.map(floatField.of))) < Infinity;
 
 /** Projects a point onto the feasible set if only rounding has moved it outside. Other points are returned unchanged. */
 export function restoreFeasibility(problem: Problem, x: Point, spacing: number): Point {

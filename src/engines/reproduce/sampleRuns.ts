@@ -156,7 +156,7 @@ export class RunMonitor {
 /** If an iteration has a row for each worker, the largest value counts. */
 function readSamples(plan: RunPlan, shared: SharedMeasure, observed: Observed): Sample[] {
   const { underTest, testCase, claim, toGap } = plan;
-  const options = { measured: measuredSymbols(underTest) };
+  const options = { measured: measuredSymbols(underTest), isCurve: true };
   const stated = claim ?? shared.claim;
   const test = stated && comparer(stated, floatField, `theorem ${underTest.id}`, options);
   const needed = stated ? freeSymbols(stated.left) : [];

@@ -1,6 +1,7 @@
 /** Converts a confirmed violation into the counterexample of a verdict. */
 
 import { shellWord } from '../../common/shell.js';
+import { hasDiverged } from '../../model/simulation/compare.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { ruledOut } from '../../model/simulation/userTestCase.js';
 import type { Violation } from './claimResult.js';
@@ -35,7 +36,7 @@ export function buildCounterexample(
     params,
     run,
     at,
-    measured,
+    measured: hasDiverged(underTest, record.comparison.left) ? 'NaN' : measured,
     bound,
     digits,
     ...(arithmetic && { arithmetic }),

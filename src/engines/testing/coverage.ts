@@ -48,6 +48,7 @@ export function coverage(library: Library): Coverage[] {
  */
 export function untestedGenerality(underTest: TheoremUnderTest): string | undefined {
   const { library, theorem, id } = underTest;
+  if (library.testedScenarios) return undefined;
   const assumed = requirementsOf(library, theorem, `theorem ${id}`).map(({ requirement }) => requirement.fact);
   const objectives = scenarioCombinations(underTest).flatMap(({ parts }) =>
     parts.flatMap(([axis, , scenario]) => (axis === 'objective' ? [scenario] : [])),

@@ -5,6 +5,7 @@ import { formulaText } from '../../language/print/formula.js';
 import { iterationText } from '../../language/print/notation.js';
 import { averagedIn, type Claim, isQualitativeLimit } from '../../model/definitions/claim.js';
 import { firstAsymptoticIndex, type Theorem } from '../../model/definitions/theorem.js';
+import { hasDiverged } from '../../model/simulation/compare.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,
@@ -149,7 +150,9 @@ function compareAgain(
     comparisonRecords(runner, claim, entry, { run, mode, precision, only: [found] }),
   );
   const precise = exactly instanceof UnsupportedError ? [] : exactly;
-  const sides = [sidesOf('float64', found, mode), ...precise.map((record) => sidesOf('60 digits', record, mode))];
+  const divergence = hasDiverged(runner.underTest, found.comparison.left) && { measured: 'NaN' };
+  const inFloat64 = { ...sidesOf('float64', found, mode), ...divergence };
+  const sides = [inFloat64, ...precise.map((record) => sidesOf('60 digits', record, mode))];
   const reason =
     decided.outcome === 'unknown' ? decided.reason : exactly instanceof UnsupportedError ? exactly.message : undefined;
   return { at: found.at, verdict: decided.outcome === 'unknown' ? 'inconclusive' : decided.outcome, reason, sides };

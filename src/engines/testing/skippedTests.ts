@@ -1,11 +1,19 @@
-/** Lists the tests of an update rule that a system of indexed equations does not get. */
+/** Lists the tests that a theorem does not get because of its form, or because its scenarios were chosen. */
 
 import { plural } from '../../common/layout.js';
 import { MAX_OUTCOMES } from '../../model/simulation/dense/conditionalMean.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 
 /** The worst case and the proof are not listed, since their stages give their own reasons. */
-export function listSkippedTests({ theorem: { system }, skipped }: TheoremUnderTest): string[] {
+export function listSkippedTests(underTest: TheoremUnderTest): string[] {
+  const chosen = underTest.library.testedScenarios?.join(', ');
+  return [
+    ...(chosen ? [`other scenarios: only ${chosen} was tested, and no worst case was computed`] : []),
+    ...skippedForSystem(underTest),
+  ];
+}
+
+function skippedForSystem({ theorem: { system }, skipped }: TheoremUnderTest): string[] {
   if (!system) return [];
   const tests = [`units: the method has ${system.feature}`];
   if (!system.hasObjective) tests.push('search at large sizes: the method has no objective');

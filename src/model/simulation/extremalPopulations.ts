@@ -4,7 +4,7 @@ import { hash } from '../../numerics/random.js';
 import { sample } from '../problems/generators.js';
 import { chooseParameters } from './generateTestCase.js';
 import type { ComposedInstance, TheoremUnderTest } from './prepareTestCase.js';
-import { requirementsOf, satisfiesAll } from './registry.js';
+import { isTested, requirementsOf, satisfiesAll } from './registry.js';
 import { scenarioCombinations } from './scenarioCombinations.js';
 import type { LabeledTestCase } from './testRunner.js';
 import { ruledOut } from './userTestCase.js';
@@ -38,8 +38,9 @@ export function extremalPopulations(underTest: TheoremUnderTest, seed: number): 
   const required = requirementsOf(library, theorem, `theorem ${id}`).flatMap(({ assumption, requirement }) =>
     assumption.axis === 'objective' ? requirement.fact : [],
   );
-  const admitted = POPULATIONS.filter(({ objective }) =>
-    satisfiesAll(library, library.scenarios[objective.scenario], required),
+  const admitted = POPULATIONS.filter(
+    ({ objective: { scenario } }) =>
+      isTested(library, scenario, 'objective') && satisfiesAll(library, library.scenarios[scenario], required),
   );
   return admitted.flatMap(({ objective, sizes }) =>
     sizes.flatMap(({ n, T }, i): LabeledTestCase[] => {

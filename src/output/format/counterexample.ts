@@ -123,6 +123,11 @@ export function sideRows({ measured, bound }: Sides, relation: Relation, isViola
       ['observed', `the event fails with ${statistic} ${left}`],
       ['claimed', `it fails with probability at most ${right}`],
     ];
+  if (measured === 'NaN' && isViolated)
+    return [
+      ['left side', 'none: the iterates are NaN, overflow, or are outside the feasible set'],
+      ['right side', right],
+    ];
   const excess = isViolated ? excessText(new Decimal(value), new Decimal(bound), relation) : undefined;
   return [
     ['left side', statistic ? `${left} (sample mean)` : left],

@@ -101,6 +101,7 @@ function testLines(verdict: Verdict): string[] {
     ...(uses('exact probability') ? ['probabilities computed exactly on small instances'] : []),
     ...(intervals.length > 0 ? [samplingText(verdict, intervals)] : []),
     ...discardedLines(claims),
+    ...(verdict.uncompared ?? []),
   ];
 }
 
@@ -116,7 +117,11 @@ export function discardedLines(claims: readonly ClaimVerdict[]): string[] {
 }
 
 /** The lines that a test runner prints for a passing check, since it shows no report. */
-export const caveats = (verdict: Verdict): string[] => [...discardedLines(verdict.claims), ...warnings(verdict)];
+export const caveats = (verdict: Verdict): string[] => [
+  ...discardedLines(verdict.claims),
+  ...(verdict.uncompared ?? []),
+  ...warnings(verdict),
+];
 
 /** A proof covers the whole hypotheses, so only an unproved claim needs these lines. */
 function rangeLines(verdict: Verdict): string[] {

@@ -76,17 +76,20 @@ export function withScenario(library: Library, name: string, scenario: Scenario)
   return { ...library, scenarios: Object.assign(extensionOf(library.scenarios), { [name]: scenario }) };
 }
 
-/** Adds a part that is already built, as a scenario with one instance. */
+/** Returns a part that is already built as a scenario with one instance. */
+export function fixedScenario(axis: Axis, title: string, part: Problem | Noise | Network): Scenario {
+  return { axis, title, satisfies: Object.keys(part.facts), needs: [], instance: record({}), build: () => part };
+}
+
+/** Adds such a scenario to the parts. */
 export function withPart(
   parts: ProblemParts,
   axis: Axis,
   title: string,
   part: Problem | Noise | Network,
 ): ProblemParts {
-  const satisfies = Object.keys(part.facts);
-  const scenario: Scenario = { axis, title, satisfies, needs: [], instance: record({}), build: () => part };
   const instance = { ...parts.instance, [axis]: { scenario: title, instance: {} } };
-  return { ...parts, library: withScenario(parts.library, title, scenario), instance };
+  return { ...parts, library: withScenario(parts.library, title, fixedScenario(axis, title, part)), instance };
 }
 
 const DRAWS = 24;
