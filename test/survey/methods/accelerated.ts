@@ -34,6 +34,17 @@ export const ACCELERATED = [
     };
   }),
 
+  // Equations (6) and (7) of Bengio et al., which keep the velocity where PyTorch keeps a sum of gradients.
+  pseudocode(methods.nesterovSgd, { eta: 0.1, beta: 0.7 }, ({ eta, beta }) => {
+    let velocity = ZERO;
+    return (x, _k, random) => {
+      const g = sample(x, random);
+      const next = combine([1, beta * beta, -(1 + beta) * eta], [x, velocity, g]);
+      velocity = combine([beta, -eta], [velocity, g]);
+      return next;
+    };
+  }),
+
   pseudocode(methods.restartedNesterov, { eta: 0.1, P: 5 }, ({ eta, P }) => {
     let y = START;
     let theta = 1;

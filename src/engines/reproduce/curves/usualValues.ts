@@ -24,6 +24,7 @@ export const USUAL_VALUES: Readonly<Record<string, GivenValues>> = {
   projectedSgd: SAMPLED,
   stochasticHeavyBall: { eta: '(1 - beta)/(2*Lmax)', beta: 0.9 },
   stochasticNesterov: { eta: '(1 - beta)/(2*Lmax)', beta: 0.9 },
+  nesterovSgd: { eta: '(1 - beta)/(2*Lmax)', beta: 0.9 },
   randomReshuffling: SAMPLED,
   svrg: { eta: '1/(10*Lmax)', m: '2*n' },
   looplessSvrg: { eta: '1/(6*Lmax)', m: 'n' },

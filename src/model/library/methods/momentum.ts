@@ -51,7 +51,7 @@ export const nesterovWithMomentum = method({
 });
 
 /**
- * SGD with Nesterov momentum.
+ * SGD with Nesterov momentum. For the iterates of PyTorch, see `nesterovSgd`.
  * Update: `x+ = y - eta*g(y)`; `y+ = x+ + beta*(x+ - x)`.
  * Parameters: `eta` (step size), `beta` (momentum).
  *
@@ -60,6 +60,19 @@ export const nesterovWithMomentum = method({
 export const stochasticNesterov = method({
   title: 'SGD with Nesterov momentum',
   steps: ['x+ = y - eta*g(y)', 'y+ = x+ + beta*(x+ - x)'],
+});
+
+/**
+ * SGD with Nesterov momentum, as PyTorch (`nesterov=True`) and TensorFlow.js (`useNesterov`) have it. With constant
+ * parameters, its iterate is the point y of `stochasticNesterov`.
+ * Update: `m+ = beta*m + g(x)`; `x+ = x - eta*(g(x) + beta*m+)`.
+ * Parameters: `beta` (momentum), `eta` (step size).
+ *
+ * @see Bengio, Boulanger-Lewandowski and Pascanu (2013), arXiv:1212.0901.
+ */
+export const nesterovSgd = method({
+  title: 'SGD with Nesterov momentum, as in PyTorch',
+  steps: ['m+ = beta*m + g(x)', 'x+ = x - eta*(g(x) + beta*m+)'],
 });
 
 /**
