@@ -1,6 +1,6 @@
 /** Objective functions with known constants, drawn from a scenario for property tests. */
 
-import { DefinitionError, InstanceError } from '../common/errors.js';
+import { DefinitionError, InstanceError, MissingOracleError } from '../common/errors.js';
 import { expectDimension } from '../engines/reproduce/problem/penalty.js';
 import type { Property, Standard } from '../language/check/names.generated.js';
 import type { Theorem } from '../model/definitions/theorem.js';
@@ -8,6 +8,7 @@ import { type Requirement, requirement, textsOf } from '../model/problems/assump
 import { sample } from '../model/problems/generators.js';
 import type { Problem } from '../model/problems/problem.js';
 import type { Scenario } from '../model/problems/scenario.js';
+import { hessianTimes } from '../model/simulation/dense/hessian.js';
 import type { NamedInstance } from '../model/simulation/prepareTestCase.js';
 import {
   allFacts,
@@ -100,6 +101,8 @@ export interface Oracles {
   penalty(x: ArrayLike<number>): number;
   /** The minimizer of h(u) + |u - x|^2/(2*step). For a feasible set this is the projection, and without h it is x. */
   prox(x: ArrayLike<number>, step: number): number[];
+  /** ∇²f(x)*v, by automatic differentiation. It throws an `UnsupportedError` if f is known in float64 only. */
+  hessianProduct(x: ArrayLike<number>, v: ArrayLike<number>): number[];
 }
 
 /**
@@ -129,6 +132,10 @@ export function oraclesOf({ dim, objective, proximal }: Problem): Oracles {
       const out = scalars(x);
       proximal?.prox(floatField, out, floatField.of(step), out);
       return out.map(floatField.toNumber);
+    },
+    hessianProduct(x, v) {
+      if (!objective!.inArithmetic) throw new MissingOracleError('the problem has no Hessian');
+      return hessianTimes(floatField, objective!, scalars(x), scalars(v)).map(floatField.toNumber);
     },
   };
 }

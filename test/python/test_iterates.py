@@ -27,11 +27,27 @@ def test_reports_the_first_difference_of_an_optimizer():
         bl.assert_same_iterates(without_momentum, "heavyBall", eta=0.1, beta=0.9)
 
 
+def test_gives_a_solver_the_proximal_map_and_the_hessian():
+    def ista(gradient, x, steps, p):
+        return [x := p.prox(x - 0.5 * gradient(x), 0.5) for _ in range(steps)]
+
+    def newton(gradient, x, steps, p):
+        def hessian(at):
+            return [p.hessian_product(at, v) for v in np.eye(len(at))]
+
+        return [x := x - np.linalg.solve(hessian(x), gradient(x)) for _ in range(steps)]
+
+    bl.assert_same_iterates(ista, "proximalGradient", eta=0.5)
+    bl.assert_same_iterates(newton, "newton", steps=5)
+
+
 def test_compares_the_optimizers_of_pytorch():
     optim = pytest.importorskip("torch").optim
     bl.assert_same_iterates(bl.torch_optimizer(optim.Adam), "adam")
     bl.assert_same_iterates(bl.torch_optimizer(optim.AdamW, lr=0.01, betas=(0.8, 0.999)), "adamW", alpha=0.01, beta1=0.8)
     bl.assert_same_iterates(bl.torch_optimizer(optim.SGD, lr=0.1, momentum=0.9), "heavyBall", eta=0.1, beta=0.9)
+    nesterov = bl.torch_optimizer(optim.SGD, lr=0.1, momentum=0.9, nesterov=True)
+    bl.assert_same_iterates(nesterov, "nesterovSgd", eta=0.1, beta=0.9)
     with pytest.raises(AssertionError, match="First difference at k = 1"):
         bl.assert_same_iterates(bl.torch_optimizer(optim.AdamW), "adam")
     with pytest.raises(bl.DefinitionError, match="torch_optimizer"):

@@ -3,6 +3,7 @@
 import { differentiating } from '../../../numerics/spaces/differentiating.js';
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import { perField } from '../../problems/functions/buildingBlock.js';
+import { dot } from '../../problems/functions/fieldVectors.js';
 import type { Objective, Problem } from '../../problems/problem.js';
 
 /** The properties that imply a continuous Hessian. */
@@ -25,12 +26,25 @@ const differentiatingIn = perField((A) => {
   return { field: { ...field, abs }, jacobian };
 });
 
-export function hessianAt(A: Field, objective: Objective, x: readonly Scalar[]): Scalar[][] {
+/** Returns the Jacobian at x of a linear map of the gradient. */
+function differentiateGradient(
+  A: Field,
+  objective: Objective,
+  x: readonly Scalar[],
+  map: (field: Field, gradient: Scalar[]) => Scalar[],
+): Scalar[][] {
   const { field, jacobian } = differentiatingIn(A);
   const f = objective.inArithmetic!(field);
   return jacobian((y) => {
     const out = y.map(() => field.of(0));
     f.gradient(y, out);
-    return out;
+    return map(field, out);
   }, x);
 }
+
+export const hessianAt = (A: Field, objective: Objective, x: readonly Scalar[]): Scalar[][] =>
+  differentiateGradient(A, objective, x, (_, gradient) => gradient);
+
+/** Computes ∇²f(x)*v as the gradient of <∇f(x), v>, at the cost of a few gradients. */
+export const hessianTimes = (A: Field, objective: Objective, x: readonly Scalar[], v: readonly Scalar[]): Scalar[] =>
+  differentiateGradient(A, objective, x, (field, gradient) => [dot(field, gradient, v)])[0];

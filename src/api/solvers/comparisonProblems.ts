@@ -1,0 +1,104 @@
+/**
+ * The problems on which `compareIterates` runs a solver and a method, from the fewest oracles to the most.
+ *
+ * A method gets the first group on which it can run, so its own calls decide. Adam runs on the noisy gradients alone.
+ * ISTA stops there at its call of `prox`, and gets the same gradients with a penalty. A line search calls `value`,
+ * which must fit the gradient at every point, so it gets functions without noise.
+ */
+
+import { cubicBowl, rotatedQuadratic } from '../../../scenarios/index.generated.js';
+import { diagonalQuadratic } from '../../model/problems/functions/diagonalQuadratic.js';
+import { l1Norm } from '../../model/problems/functions/l1Norm.js';
+import { boxSet } from '../../model/problems/functions/sets.js';
+import type { Problem } from '../../model/problems/problem.js';
+import { seededStreams } from '../../numerics/random.js';
+import { type Oracles, oraclesOf } from '../problems.js';
+
+export interface ComparisonProblem {
+  /** The lines that describe it in a report. */
+  readonly description: readonly string[];
+  readonly problem: Problem;
+  readonly isNoisy?: boolean;
+}
+
+/** A coordinate that starts at 0 resolves small steps in float32, and one that starts elsewhere shows weight decay. */
+const START = [0, 1, 0, -0.5, 0, 0.75];
+export const DIMENSION = START.length;
+/** The size of each coordinate of the noisy gradient. The small ones show where an adaptive method adds its epsilon. */
+const SCALES = [1, 0.5, 1e-3, 0.1, 1e-7, 1e-5];
+
+const NOISY: ComparisonProblem = {
+  description: ['a quadratic with L = 1, and new noise at each new point'],
+  problem: { dim: DIMENSION, start: START, facts: {}, objective: diagonalQuadratic(SCALES) },
+  isNoisy: true,
+};
+
+/**
+ * Returns a function whose Hessian varies and one whose Hessian is dense, both with the minimum 0. The points shrink
+ * as the curvature `L` grows, so the gradients keep their size.
+ */
+function exactProblems(L: number): ComparisonProblem[] {
+  const spectrum = [1, 0.6, 0.35, 0.2, 0.1, 0.05].map((curvature) => curvature * L);
+  const start = [0.4, 1, -0.8, -0.5, 0.9, 0.75].map((entry) => entry / L);
+  const center = [0.1, -0.2, 0.3, 0.2, -0.1, 0.15].map((entry) => entry / L);
+  const reflections = { first: [1, -0.5, 0.7, 0.2, -0.9, 0.4], second: [0.3, 0.8, -0.6, 1, 0.5, -0.2] };
+  return [
+    {
+      description: [`a quadratic with L = ${L} plus a cubic, without noise`],
+      problem: cubicBowl.build({ curvatures: spectrum, M: L * L, start }),
+    },
+    {
+      description: [`a quadratic with L = ${L} and a dense Hessian, without noise`],
+      problem: rotatedQuadratic.build({ spectrum, ...reflections, center, start }),
+    },
+  ];
+}
+
+/** The minimum of f + h is not known. */
+function withPenalty({ description, problem, isNoisy }: ComparisonProblem): ComparisonProblem {
+  return {
+    description: [...description, 'with h = 0.05*|x|_1, whose proximal map your solver gets as prox(x, step)'],
+    problem: { ...problem, minimum: undefined, proximal: l1Norm(0.05) },
+    isNoisy,
+  };
+}
+
+/** Some coordinates start on the boundary, so the projection matters even if the steps are tiny. */
+function withBox({ description, problem, isNoisy }: ComparisonProblem): ComparisonProblem {
+  const low = problem.start.map((entry, j) => (j % 2 === 0 ? entry : entry - Math.abs(entry) / 2));
+  const high = problem.start.map((entry) => entry + 0.25);
+  return {
+    description: [...description, 'on a box, whose projection your solver gets as prox(x, step)'],
+    problem: { ...problem, minimum: undefined, proximal: boxSet(low, high), facts: { constrained: [] } },
+    isNoisy,
+  };
+}
+
+/** A line search accepts a first trial step of 1 if L = 1, and has to shorten it if L = 50. */
+export const comparisonGroups = (): ComparisonProblem[][] =>
+  [[NOISY], [1, 50].flatMap(exactProblems)].flatMap((group) => [group, group.map(withPenalty), group.map(withBox)]);
+
+/**
+ * Returns the oracles for one run. With noise, they are those of a mini-batch f(x) + <noise, x>, whose gradient varies
+ * even if the steps are tiny. The gradient at each new point takes the next sample, so it does not matter how often a
+ * solver evaluates a point. A value takes no sample, since a solver may only log it.
+ */
+export function startOracles({ problem, isNoisy }: ComparisonProblem): Oracles {
+  const exact = oraclesOf(problem);
+  if (!isNoisy) return exact;
+  const random = seededStreams('compare iterates').of('sample');
+  const draw = (): number[] => SCALES.map((scale) => scale * random.normal());
+  const byPoint = new Map<string, number[]>();
+  let next = draw();
+  const noiseAt = (x: ArrayLike<number>): number[] => byPoint.get(String(Array.from(x))) ?? next;
+  return {
+    ...exact,
+    value: (x) => noiseAt(x).reduce((sum, entry, j) => sum + entry * x[j], exact.value(x)),
+    gradient(x) {
+      const noise = noiseAt(x);
+      byPoint.set(String(Array.from(x)), noise);
+      if (noise === next) next = draw();
+      return exact.gradient(x).map((entry, j) => entry + noise[j]);
+    },
+  };
+}
