@@ -1,0 +1,68 @@
+/** Tests the optimizers of fmin and TensorFlow.js, as they are installed from npm. */
+import { describe, expect, it } from 'vitest';
+import { compareIterates } from '../../src/api/solvers/compareIterates.js';
+import type { Solver } from '../../src/index.js';
+import '../../src/vitest.js';
+import { fminConjugateGradient, fminGradientDescent, tensorFlow } from './otherLibraries.js';
+
+describe('fmin', () => {
+  it('has the iterates of gradient descent', () => {
+    expect(fminGradientDescent).toMatchIterates('gradientDescent', { set: { eta: 0.1 } });
+  });
+
+  it('has an inexact line search in its conjugate gradients, which therefore differ from the linear method', () => {
+    expect(compareIterates(fminConjugateGradient, 'conjugateGradient').difference).toMatchObject({ k: 1 });
+  });
+});
+
+describe('TensorFlow.js', () => {
+  const momentum = { eta: 0.01, beta: 0.9 };
+
+  it.each<[string, Record<string, number>, Solver]>([
+    ['stochasticGradientDescent', { eta: 0.1 }, tensorFlow((train, { eta }) => train.sgd(eta))],
+    ['stochasticHeavyBall', momentum, tensorFlow((train, { eta, beta }) => train.momentum(eta, beta))],
+    ['nesterovSgd', momentum, tensorFlow((train, { eta, beta }) => train.momentum(eta, beta, true))],
+    ['adam', {}, tensorFlow((train, { alpha, beta1, beta2, eps }) => train.adam(alpha, beta1, beta2, eps))],
+  ])('has the iterates of %s', (name, set, solver) => {
+    expect(solver).toMatchIterates(name, { set });
+  });
+
+  it('has the iterates of AdaGrad, with its initial accumulator and the epsilon of its backend', () => {
+    const rule = ['v+ = v + g(x)^2', 'x+ = x - eta*g(x)/sqrt(v+ + 0.1 + 1e-7)'];
+    expect(tensorFlow((train, { eta }) => train.adagrad(eta, 0.1))).toMatchIterates(rule, { set: { eta: 0.01 } });
+  });
+
+  it('returns NaN in centered RMSProp, since it subtracts epsilon under the root', () => {
+    const set = { eta: 0.01, beta: 0.9, eps: 1e-7 };
+    const rmsProp = (centered: boolean) =>
+      tensorFlow((train, { eta, beta, eps }) => train.rmsprop(eta, beta, 0, eps, centered));
+    const square = 'v+ = beta*v + (1 - beta)*g(x)^2';
+    expect(rmsProp(false)).toMatchIterates([square, 'x+ = x - eta*g(x)/sqrt(v+ + eps)'], { set });
+    const rule = (sign: string) => [
+      square,
+      'm+ = beta*m + (1 - beta)*g(x)',
+      `x+ = x - eta*g(x)/sqrt(v+ - m+^2 ${sign} eps)`,
+    ];
+    expect(compareIterates(rmsProp(true), rule('+'), { set }).difference).toMatchObject({ k: 1, solver: Number.NaN });
+    // Where no root is negative, the other sign has its iterates.
+    const tiny = { ...set, eps: 1e-18 };
+    expect(rmsProp(true)).toMatchIterates(rule('-'), { set: tiny });
+    expect(rmsProp(true)).not.toMatchIterates(rule('+'), { set: tiny });
+  });
+
+  it('takes too long a first step in Adadelta, since it divides by the old accumulator', () => {
+    const set = { eta: 0.001, rho: 0.95, eps: 1e-6 };
+    const adadelta = tensorFlow((train, { eta, rho, eps }) => train.adadelta(eta, rho, eps));
+    // Algorithm 1 of Zeiler (2012), arXiv:1212.5701, has the new accumulator v+.
+    const rule = (accumulator: string) => [
+      'v+ = rho*v + (1 - rho)*g(x)^2',
+      `p = sqrt(u + eps)/sqrt(${accumulator} + eps)*g(x)`,
+      'u+ = rho*u + (1 - rho)*p^2',
+      'x+ = x - eta*p',
+    ];
+    const { k, previous, solver, method } = compareIterates(adadelta, rule('v+'), { set }).difference!;
+    expect(k).toBe(1);
+    expect((solver - previous) / (method - previous)).toBeGreaterThan(100);
+    expect(adadelta).toMatchIterates(rule('v'), { set });
+  });
+});
