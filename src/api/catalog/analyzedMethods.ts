@@ -18,8 +18,10 @@ export const surveyMethods = (positions: readonly SurveyPosition[]): string[] =>
 export function analyzedMethods(theorem: Theorem, positions: readonly SurveyPosition[]): string[] {
   // A title has the form "Method (abbreviation), setting: kind of result".
   const [subject, result = ''] = theorem.title.split(':');
-  if (surveyMethods(positions).length === 0 && !boundsByIterations(theorem) && !/\b(rate|regret bound)$/.test(result))
-    return [];
+  // A bound on stability also depends on the number of iterations.
+  const isGeneralization = positions.some((position) => 'setting' in position && position.setting === 'generalization');
+  const isRate = (boundsByIterations(theorem) && !isGeneralization) || /\b(rate|regret bound)$/.test(result);
+  if (surveyMethods(positions).length === 0 && !isRate) return [];
   const [method] = subject.split(/,| (?:on|under) /);
   const names = method.split(/[()]/).map((name) => name.trim());
   return names.filter(Boolean);

@@ -87,7 +87,10 @@ export class Finder {
     return this.convergenceFirst(ids, methodKey(query.slice(0, MAX_QUERY_LENGTH)));
   }
 
-  /** If the query is the name of a method, moves its theorems in the survey and then its other convergence theorems to the front. */
+  /**
+   * If the query is the name of a method, moves its convergence theorems to the front. Those on the method itself come
+   * before those on its variants, and within each group those of the survey come first.
+   */
   private convergenceFirst(ids: string[], method: string): string[] {
     const inSurvey = this.theorems.filter(({ surveyMethods }) => surveyMethods.includes(method));
     const isMethod = inSurvey.length > 0 || this.theorems.some(({ analyzes }) => analyzes.includes(method));
@@ -96,7 +99,9 @@ export class Finder {
     const converging = this.theorems.filter(({ analyzes }) => analyzes.some(isVariant));
     const foundAmong = (theorems: readonly Indexed[]): string[] =>
       ids.filter((id) => theorems.some((theorem) => theorem.id === id));
-    return [...new Set([...foundAmong(inSurvey), ...foundAmong(converging), ...ids])];
+    const groups = [inSurvey, converging];
+    const onItself = groups.map((group) => group.filter(({ methodName }) => methodName === method));
+    return [...new Set([...[...onItself, ...groups].flatMap(foundAmong), ...ids])];
   }
 
   /** Returns suggestions for a query without results: loose spelling matches, and then the most basic theorems. */

@@ -28,7 +28,10 @@ const SECONDARY_FIELDS: readonly TextField[] = ['summary', 'about'];
  * The terms of each field, separated by spaces. The build stores them, so that a search need not tokenize the handbook.
  */
 export type Indexed = Readonly<Partial<Record<TextField, string>>> &
-  Required<Pick<Findable, 'id' | 'bits' | 'analyzes' | 'surveyMethods'>>;
+  Required<Pick<Findable, 'id' | 'bits' | 'analyzes' | 'surveyMethods'>> & {
+    /** The whole name of its method, which tells a method from its variants. */
+    readonly methodName?: string;
+  };
 
 /**
  * Almost every theorem mentions convergence, so the terms for "converge" are indexed only in the field `kinds`. There
@@ -54,6 +57,7 @@ export function toIndexEntry({ id, bits = 0, analyzes = [], surveyMethods = [], 
     bits,
     analyzes: analyzes.map(methodKey),
     surveyMethods: surveyMethods.map(methodKey),
+    methodName: texts.method && methodKey(texts.method),
     ...Object.fromEntries(fields),
   };
 }

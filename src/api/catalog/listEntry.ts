@@ -25,6 +25,8 @@ export interface ListEntry {
   readonly summary?: string;
   /** The name of its method, if it has one. */
   readonly method?: string;
+  /** The update rule of its method, unless that is written in code. */
+  readonly rule?: string;
   /** Formulas for the parameters of the method. */
   readonly methodParameters: Readonly<Record<string, string>>;
   readonly claims: readonly ListedClaim[];
@@ -58,6 +60,7 @@ export function listEntry(id: string, library: Library): ListEntry {
     tier: tierOf(theorem),
     summary: summary && mathText(summary),
     method: nameOfMethod(theorem),
+    rule: theorem.method?.rule,
     methodParameters: methodParameterTexts(theorem.methodArguments, theorem.notation),
     claims: claims.map((claim) => ({
       text: claimText(claim),

@@ -60,12 +60,23 @@ function countsTable(entries: readonly ListEntry[]): string {
 
 const INDENT = '    ';
 
-function entryText({ id, title, tier, summary, claims, assumptions, expected }: ListEntry): string {
+/** Titles name a family such as Adam, so this tells the variants apart. */
+function methodText({ method, rule, methodParameters }: ListEntry): string {
+  const settings = Object.entries(methodParameters).map(([name, formula]) => `${name} = ${formula}`);
+  return [[method, rule].filter(Boolean).join(': '), ...(settings.length > 0 ? [settings.join(', ')] : [])].join(
+    ', with ',
+  );
+}
+
+function entryText(entry: ListEntry): string {
+  const { id, title, tier, summary, claims, assumptions, expected } = entry;
+  const method = methodText(entry);
   const claim = claims.find((claim) => claim.expected === expected);
   return [
     `${bold(id)}  ${title}${tier === 'supplement' ? dim('  (supplement)') : ''}`,
     ...(claim ? [wrapped(`${expected === 'violated' ? 'false: ' : ''}${claim.statement}`, COLUMNS, INDENT)] : []),
     ...(summary ? [wrapped(summary, COLUMNS, INDENT)] : []),
+    ...(method ? [dim(wrapped(`Method ${method}`, COLUMNS, INDENT))] : []),
     ...(assumptions.length > 0 ? [dim(wrapped(`Assumes ${assumptions.join(', ')}`, COLUMNS, INDENT))] : []),
   ].join('\n');
 }

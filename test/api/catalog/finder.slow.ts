@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { findables } from '../../../src/api/catalog/findables.js';
 import { Finder } from '../../../src/api/catalog/finder.js';
 import { toIndexEntry } from '../../../src/api/catalog/indexed.js';
+import { methodKey } from '../../../src/api/catalog/terms.js';
 import { isMethodRow, listPositions, selectRows, surveyRows } from '../../../src/api/survey/rows.js';
 import { library } from '../../support/library.js';
 
@@ -68,7 +69,7 @@ const OTHERS: Readonly<Record<string, Asked>> = {
   methods: [
     ['stochastic variance reduced gradient', /^variance-reduction\/svrg(-nonconvex-reddi)?$/],
     ['Frank-Wolfe', /^composite\/frank-wolfe$/],
-    ['conjugate gradients', /^momentum\/conjugate-gradient-(energy-norm|finite-termination|polak-ribiere)$/],
+    ['conjugate gradients', /^momentum\/conjugate-gradient-(energy-norm|finite-termination|convex)$/],
     ['sharpness aware minimization', /^sharpness\/sam-/],
     ['proximal point algorithm', /^composite\/proximal-point$/],
     ['FISTA', /^composite\/fista$/],
@@ -76,7 +77,7 @@ const OTHERS: Readonly<Record<string, Asked>> = {
     ["Newton's method quadratic convergence", /^second-order\/newton-local-quadratic$/],
   ],
   'methods that an identity or a counterexample also names': [
-    ['Adam', /^adam\/nonconvex-(momentum|epsilon)$/],
+    ['Adam', /^adam\/unbounded-gradients$/],
     ['Muon', /^adaptive\/(lmo-stochastic-momentum|spectral-descent)$/],
     ['error feedback', /^compression\/ef-sgd-nonconvex$/],
     ['Shampoo', /^adaptive\/shampoo-regret$/],
@@ -140,8 +141,9 @@ describe('Finder', () => {
   const rows = selectRows([])
     .filter(isMethodRow)
     .flatMap((method) => surveyRows[method].name.split(', ').map((name) => [name, method]));
-  it.each(rows)('ranks a convergence theorem from the row of %s in the survey first', (name, method) => {
+  it.each(rows)('ranks first a theorem on %s itself, or else one from its row in the survey', (name, method) => {
     const [first] = finder.find(name);
+    if (methodKey(library.theorems[first].method?.title ?? '') === methodKey(name)) return;
     const setting = expect.not.stringMatching('generalization');
     expect(listPositions(), first).toContainEqual(expect.objectContaining({ id: first, method, setting }));
   });

@@ -62,6 +62,15 @@ describe('boundlab list', () => {
     expect(stdout).toContain('the counterexample of Lessard, Recht and Packard\n    false: dist <= ');
   });
 
+  it('leads with a method as it was published, and names the variant of each result', async () => {
+    const { stdout } = await boundlab(['list', 'adam']);
+    const methods = [...stdout.replace(/\n {4}(?!Method|Assumes)/g, ' ').matchAll(/^ {4}Method (.*)/gm)];
+    const [first, ...others] = methods.map(([, text]) => text);
+    expect(first).toMatch(/^Adam: m\+ = beta1\*m .*\(m\+\/c1\).*, with eps = 0$/);
+    expect(others).toContainEqual(expect.stringMatching(/^Adam, started at the first gradient: m\+ = /));
+    expect(others).toContainEqual(expect.stringMatching(/^AMSGrad: .*, with c1 = 1, c2 = 1$/));
+  });
+
   it('treats questions and formulas as queries, although they contain ? and *', async () => {
     for (const query of ['does momentum help?', 'L*D^2/(2*k)', '1/sqrt(k)'])
       expect(await boundlab(['list', query]), query).toMatchObject({ status: 0, stderr: '' });
