@@ -64,7 +64,11 @@ const OPTION_NAMES = ['claimIndex', 'set', 'steps', 'proof', 'cache'];
  * const query = theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= ?' });
  * ask(query)[0].result; // 'gap <= L*D^2/(4*k + 2)'
  */
-export function ask(theorem: TheoremInput, options: AskOptions = {}, control?: Control): AskResult[] {
+export function ask<Id extends string>(
+  theorem: TheoremInput<Id>,
+  options: AskOptions = {},
+  control?: Control,
+): AskResult[] {
   return answerUnknowns(theorem, options, control).map(({ question, answer }) => ({
     ...answer,
     ...notationField(question.underTest.theorem.notation),

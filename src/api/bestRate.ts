@@ -34,7 +34,11 @@ export interface BestRateResult extends BestRate {
  * bestRate('gd/strongly-convex-distance', { set: { L: 4, mu: 1, eta: 0.25 } }).rate; // 0.5625
  * @see Taylor, Van Scoy and Lessard (2018).
  */
-export function bestRate(theorem: TheoremInput, options: BestRateOptions = {}, control?: Control): BestRateResult {
+export function bestRate<Id extends string>(
+  theorem: TheoremInput<Id>,
+  options: BestRateOptions = {},
+  control?: Control,
+): BestRateResult {
   const loaded = resolveTheorem(theorem, apartFromSet(options), ['set']);
   const symbols = evaluateGiven(loaded.theorem, { L: 1, mu: 0.1, ...options.set }, () => ({}));
   reporter(control)('Searching for the best rate by bisection');

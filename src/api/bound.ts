@@ -53,8 +53,8 @@ type Values = Readonly<Record<string, number>>;
  * @example
  * bound('gd/convex-last-iterate-exact', { L: 1, D: 1, h: 1, k: [0, 1, 2] }).values; // [1/2, 1/6, 1/10]
  */
-export function bound(
-  theorem: TheoremInput,
+export function bound<Id extends string>(
+  theorem: TheoremInput<Id>,
   symbols: Readonly<Record<string, number | readonly number[]>>,
   options: BoundOptions = {},
 ): BoundResult {

@@ -2,7 +2,8 @@
 
 import { DefinitionError, InstanceError, MissingOracleError } from '../common/errors.js';
 import { expectDimension } from '../engines/reproduce/problem/penalty.js';
-import type { Property, Standard } from '../language/check/names.generated.js';
+import type { Known, KnownAndInferred, ProblemAssumption } from '../language/check/knownNames.js';
+import type { Property, ScenarioName } from '../language/check/names.generated.js';
 import type { Theorem } from '../model/definitions/theorem.js';
 import { type Requirement, requirement, textsOf } from '../model/problems/assumption.js';
 import { sample } from '../model/problems/generators.js';
@@ -21,7 +22,7 @@ import {
 import { plainKernels } from '../numerics/kernels.js';
 import { hash } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
-import { libraryWith, type Suggested, type TheoremId, type UserDefinitions } from './handbook.js';
+import { libraryWith, type TheoremId, type UserDefinitions } from './handbook.js';
 
 /** Identifies an objective function and its initial point, as `boundlab run --scenario NAME --instance JSON` does. */
 export type ProblemReference = Pick<NamedInstance, 'scenario' | 'instance'>;
@@ -42,7 +43,11 @@ export interface ProblemDescription extends ProblemReference {
 }
 
 /** The name of a scenario, your own scenario, a list of assumptions, or a theorem, which stands for its assumptions. */
-export type ProblemSource = Suggested<TheoremId> | Scenario | readonly Suggested<Property | Standard>[] | Theorem;
+export type ProblemSource<Name extends string = string, Assumed extends string = string, Own extends string = never> =
+  | Known<Name, TheoremId | ScenarioName | Own>
+  | Scenario
+  | readonly KnownAndInferred<Assumed, ProblemAssumption<Property | Own>>[]
+  | Theorem;
 
 /** A scenario may reject an instance that has the right shape. */
 const ATTEMPTS = 100;

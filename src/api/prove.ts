@@ -86,7 +86,11 @@ const OPTION_NAMES = ['claimIndex', 'timeLimit', 'latex', 'lean', 'standalone', 
  * @example
  * const { status, files } = prove('gd/convex-last-iterate-exact', { lean: true }); // 'proved', { lean: '...' }
  */
-export function prove(theorem: TheoremInput, options: ProveOptions = {}, control?: Control): ProveResult {
+export function prove<Id extends string>(
+  theorem: TheoremInput<Id>,
+  options: ProveOptions = {},
+  control?: Control,
+): ProveResult {
   const loaded = resolveTheorem(theorem, options, OPTION_NAMES);
   const underTest = theoremUnderTest(loaded.id, loaded.theorem, loaded.library);
   const { claimIndex: index = 0, timeLimit } = options;

@@ -36,8 +36,8 @@ export interface ReplayOptions extends TestCaseOptions, SamplingOptions, UserDef
  * const tooSmall = theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= L*D^2/9' });
  * replay(tooSmall, check(tooSmall).counterexample!).verdict; // 'violated'
  */
-export function replay(
-  theorem: TheoremInput,
+export function replay<Id extends string>(
+  theorem: TheoremInput<Id>,
   testCase: ReplayOptions | (Counterexample & UserDefinitions),
   control?: Control,
 ): Replay {

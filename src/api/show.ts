@@ -46,7 +46,11 @@ export function statement(
  * @example
  * show('gd/pl-linear').assumptions.map(({ text }) => text);
  */
-export function show(input: TheoremInput, options: UserDefinitions = {}, control?: Control): TheoremDescription {
+export function show<Id extends string>(
+  input: TheoremInput<Id>,
+  options: UserDefinitions = {},
+  control?: Control,
+): TheoremDescription {
   const { id, theorem, library, displayName } = resolveTheorem(input, options, []);
   const statement = statementOf(id, theorem, library);
   reporter(control)('worst case (PEP)');

@@ -36,7 +36,11 @@ function withFigure(table: TableWithIterates): Results {
  * const on = Problem.fromScenario('large/spectral-dented', { noise: { variance: 0.1 } });
  * run({ SGD: theorem('sgd/nonconvex-fixed-step').at({ eta: [0.01, '1/L'] }), Adam: 'adam' }, { on, steps: 100 }).curves;
  */
-export function run(curves: Curves, options: RunOptions, control?: Control): Results {
+export function run<Name extends string, Measured extends string>(
+  curves: Curves<Name>,
+  options: RunOptions<Measured>,
+  control?: Control,
+): Results {
   return withFigure(withProgressBar((bar) => runMethods(curves, options, control ?? bar)));
 }
 
@@ -53,6 +57,10 @@ export function run(curves: Curves, options: RunOptions, control?: Control): Res
  * const [{ status, fitted }] = reproduce('momentum/nesterov-convex').curves; // 'same rate', about -2
  * reproduce('momentum/nesterov-strongly-convex', { set: { kappa: 1e4 } }).curves[0].boundRate; // '0.990^k'
  */
-export function reproduce(curves: Curves, options: ReproduceOptions = {}, control?: Control): Results {
+export function reproduce<Name extends string, Measured extends string>(
+  curves: Curves<Name>,
+  options: ReproduceOptions<Measured> = {},
+  control?: Control,
+): Results {
   return withFigure(withProgressBar((bar) => measureRates(curves, options, control ?? bar)));
 }

@@ -11,6 +11,8 @@ const CASES = [
   ["property('|')", 'gd/pl-linear'],
   ["problems('|')", 'gd/pl-linear'],
   ["problems(['|'])", 'smooth(L)'],
+  ["Problem.fromScenario('|')", 'convex/huber'],
+  ["reproduce('gd:pl', { measure: '|' })", 'dist'],
   ['heavyBall({ | })', 'beta'],
   ["method('|')", 'heavyBall'],
   ["method('heavyBall').at({ | })", 'beta'],
@@ -25,7 +27,7 @@ const file = pathOf('test/api/editor.ts');
 const text = [
   "import { expect } from 'vitest';",
   "import { problems, property } from '../../src/fastCheck.js';",
-  "import { check, method, reproduce, theorem } from '../../src/index.js';",
+  "import { check, method, Problem, reproduce, theorem } from '../../src/index.js';",
   "import { heavyBall } from '../../src/methods.js';",
   "import '../../src/vitest.js';",
   ...CASES.map(([line]) => `${line.replace('|', '')};`),

@@ -19,7 +19,9 @@ it.each([
 });
 
 it('refuses a .tex file in the API', () => {
+  // @ts-expect-error The compiler refuses it too.
   expect(() => check('paper.tex')).toThrow(PROBLEM);
+  // @ts-expect-error
   expect(() => theorem('paper.tex')).toThrow(PROBLEM);
 });
 

@@ -1,13 +1,14 @@
 /** Names the cells of the survey by their row and column, as in 'adam:non-convex'. */
 
 import { DefinitionError } from '../../common/errors.js';
+import type { RowName } from '../../language/check/names.generated.js';
 import type { SurveySetting } from '../../model/definitions/surveyPosition.js';
 import type { LoadedTheorem } from '../../model/simulation/registry.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
 import { type GridCell, isMethodRow, listRates, selectRows } from '../survey/rows.js';
 
-/** The row and the column of a cell of the survey. */
-export type CellName = `${string}:${SurveySetting}`;
+/** The row and the column of a cell of the survey, and for a further rate its claim. */
+export type CellName = `${RowName}:${SurveySetting}` | `${RowName}:${SurveySetting}:${string}`;
 
 /** A further rate below a cell also has the name of its claim, or 'other'. */
 export const nameCell = ({ method, setting, principal, claim = 'other' }: GridCell): string =>

@@ -26,6 +26,7 @@ import {
   shardWeight,
   withoutWorkers,
 } from '../../engines/reproduce/problem/rows.js';
+import type { Known, ProblemAssumption } from '../../language/check/knownNames.js';
 import { evaluate } from '../../language/ir/formula.js';
 import { rangeOfConstant, requirement } from '../../model/problems/assumption.js';
 import type { FloatFunction, Noise, Objective, Problem } from '../../model/problems/problem.js';
@@ -39,14 +40,14 @@ import { oraclesOf } from '../problems.js';
 export type Loss = (w: Float64Array, rows: readonly number[]) => readonly [value: number, gradient: ArrayLike<number>];
 
 /** The options of `Problem.fromFunction`. */
-export interface FunctionOptions extends ProblemOptions, PenaltyOptions, RowOptions {
+export interface FunctionOptions<Assumed extends string = string> extends ProblemOptions, PenaltyOptions, RowOptions {
   /** The initial point. */
   readonly start: ArrayLike<number>;
   /**
    * For example `['smooth(L)', 'bounded-variance(sigma2)']`. Assumptions on noise are about one mini-batch.
    * `@each` is about the workers, or else about the single examples.
    */
-  readonly assumes?: readonly string[];
+  readonly assumes?: readonly Known<Assumed, ProblemAssumption>[];
   /** A value for each symbol in `assumes`. */
   readonly constants?: Readonly<Record<string, number>>;
   /** The number of examples, from which mini-batches are drawn. */

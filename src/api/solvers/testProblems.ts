@@ -84,8 +84,8 @@ const ATTEMPTS = 5;
  * @example
  * testProblems('momentum/nesterov-convex', { count: 5 }).map(({ origin, constants }) => [origin, constants.L]);
  */
-export function testProblems(
-  theorem: TheoremInput,
+export function testProblems<Id extends string>(
+  theorem: TheoremInput<Id>,
   options: TestProblemsOptions = {},
   control?: Control,
 ): TestProblem[] {

@@ -2,6 +2,7 @@
 
 import { DefinitionError, formatValue } from '../../common/errors.js';
 import { inWords } from '../../common/layout.js';
+import type { Known, MeasureText } from '../../language/check/knownNames.js';
 import { soleSymbol } from '../../language/ir/formula.js';
 import { formulaText } from '../../language/print/formula.js';
 import type { Claim } from '../../model/definitions/claim.js';
@@ -25,7 +26,8 @@ export type SharedMeasure = { readonly name: string; readonly title: string } & 
 export type MeasureFunction = (x: Float64Array) => number;
 
 /** The name of a measure, a formula, a function, or an object with one function whose key labels the axis. */
-export type MeasureChoice = string | MeasureFunction | Readonly<Record<string, MeasureFunction>>;
+export type MeasureChoice<Measured extends string = string> =
+  Known<Measured, MeasureText | 'loss'> | MeasureFunction | Readonly<Record<string, MeasureFunction>>;
 
 /** The upper bounds that a theorem asserts, with its rates first. `only` excludes all other claims. */
 export function upperBounds(theorem: Theorem, only?: Claim): Claim[] {
