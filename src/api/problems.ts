@@ -1,13 +1,15 @@
 /** Objective functions with known constants, drawn from a scenario for property tests. */
 
-import { DefinitionError, InstanceError } from '../common/errors.js';
+import { DefinitionError, InstanceError, MissingOracleError } from '../common/errors.js';
 import { expectDimension } from '../engines/reproduce/problem/penalty.js';
-import type { Property, Standard } from '../language/check/names.generated.js';
+import type { Known, KnownAndInferred, ProblemAssumption } from '../language/check/knownNames.js';
+import type { Property, ScenarioName } from '../language/check/names.generated.js';
 import type { Theorem } from '../model/definitions/theorem.js';
 import { type Requirement, requirement, textsOf } from '../model/problems/assumption.js';
 import { sample } from '../model/problems/generators.js';
 import type { Problem } from '../model/problems/problem.js';
 import type { Scenario } from '../model/problems/scenario.js';
+import { hessianTimes } from '../model/simulation/dense/hessian.js';
 import type { NamedInstance } from '../model/simulation/prepareTestCase.js';
 import {
   allFacts,
@@ -20,7 +22,7 @@ import {
 import { plainKernels } from '../numerics/kernels.js';
 import { hash } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
-import { libraryWith, type Suggested, type TheoremId, type UserDefinitions } from './handbook.js';
+import { libraryWith, type TheoremId, type UserDefinitions } from './handbook.js';
 
 /** Identifies an objective function and its initial point, as `boundlab run --scenario NAME --instance JSON` does. */
 export type ProblemReference = Pick<NamedInstance, 'scenario' | 'instance'>;
@@ -41,7 +43,11 @@ export interface ProblemDescription extends ProblemReference {
 }
 
 /** The name of a scenario, your own scenario, a list of assumptions, or a theorem, which stands for its assumptions. */
-export type ProblemSource = Suggested<TheoremId> | Scenario | readonly Suggested<Property | Standard>[] | Theorem;
+export type ProblemSource<Name extends string = string, Assumed extends string = string, Own extends string = never> =
+  | Known<Name, TheoremId | ScenarioName | Own>
+  | Scenario
+  | readonly KnownAndInferred<Assumed, ProblemAssumption<Property | Own>>[]
+  | Theorem;
 
 /** A scenario may reject an instance that has the right shape. */
 const ATTEMPTS = 100;
@@ -100,6 +106,8 @@ export interface Oracles {
   penalty(x: ArrayLike<number>): number;
   /** The minimizer of h(u) + |u - x|^2/(2*step). For a feasible set this is the projection, and without h it is x. */
   prox(x: ArrayLike<number>, step: number): number[];
+  /** ∇²f(x)*v, by automatic differentiation. It throws an `UnsupportedError` if f is known in float64 only. */
+  hessianProduct(x: ArrayLike<number>, v: ArrayLike<number>): number[];
 }
 
 /**
@@ -129,6 +137,10 @@ export function oraclesOf({ dim, objective, proximal }: Problem): Oracles {
       const out = scalars(x);
       proximal?.prox(floatField, out, floatField.of(step), out);
       return out.map(floatField.toNumber);
+    },
+    hessianProduct(x, v) {
+      if (!objective!.inArithmetic) throw new MissingOracleError('the problem has no Hessian');
+      return hessianTimes(floatField, objective!, scalars(x), scalars(v)).map(floatField.toNumber);
     },
   };
 }

@@ -54,7 +54,7 @@ export function runTrial(solver: Solver, symbols: object, dimension: number, ste
  *   taken for a rounding error, and an exact expectation would miss that randomness.
  */
 export function findForm(solver: Solver, known: object, dimension: number): SolverForm {
-  const { symbols } = new SymbolReader('solver', { ...known, ...TRIAL_ORACLES });
+  const { symbols } = new SymbolReader({ ...known, ...TRIAL_ORACLES });
   const trial = (steps: number) => withoutCounting(() => runTrial(solver, symbols, dimension, steps));
   const long = trial(4);
   if (String(long.points) !== String(trial(4).points))

@@ -7,6 +7,7 @@ import type { Oracle } from '../../model/problems/oracle.js';
 import { type Stream, watchedStreams } from '../../numerics/random.js';
 import { floatField, floatsOf } from '../../numerics/spaces/float64.js';
 import type { Vector } from '../../numerics/spaces/space.js';
+import { oraclesOf } from '../problems.js';
 import { areEqual, entriesOf } from './userSolver.js';
 
 type Point = ArrayLike<number>;
@@ -15,11 +16,13 @@ type Point = ArrayLike<number>;
  * The work of the user's code between two calls of an oracle. A plain loop is a hundred times faster, and a library
  * of tensors is several times slower. Budgets are not timed, so this one number has to serve both.
  */
-const WORK_PER_CALL = Number(process.env.WPC ?? 5e-5) * WORK_PER_SECOND;
+const WORK_PER_CALL = 5e-5 * WORK_PER_SECOND;
 
 export class SolverOracles {
   /** Whether a gradient has had noise. */
   isRandom = false;
+  /** Whether the gradient at a finite point was NaN, for which the solver is not to blame. */
+  hasFailed = false;
   /** The number of gradients that count as the cost of the method. */
   charged = 0;
   /** The point of the latest gradient. */
@@ -43,11 +46,8 @@ export class SolverOracles {
 
   readonly prox = (x: Point, step: number): number[] => this.answer(() => this.proxOf(this.context.oracle, x, step));
 
-  readonly hessianProduct = (_: Point, v: Point): number[] =>
-    this.answer(() => {
-      this.context.oracle.hessian(this.put(v), this.out);
-      return this.result();
-    });
+  readonly hessianProduct = (x: Point, v: Point): number[] =>
+    this.answer(() => oraclesOf(this.concrete.setup.problem!).hessianProduct(x, v));
 
   /**
    * Returns the gradient for one call of the solver.
@@ -58,7 +58,8 @@ export class SolverOracles {
   gradient({ repeats = false, isCharged = true } = {}): (x: Point) => number[] {
     const { samples, concrete } = this;
     const oracle = isCharged ? this.context.oracle : concrete.freeOracle;
-    let isOnPath = repeats && concrete.setup.noise !== undefined;
+    const isStochastic = concrete.setup.noise !== undefined && !concrete.hasExactGradients;
+    let isOnPath = repeats && isStochastic;
     let index = 0;
     return (x) =>
       this.answer(() => {
@@ -66,11 +67,13 @@ export class SolverOracles {
         isOnPath &&= !earlier || areEqual(x, earlier.x);
         if (earlier && isOnPath) return [...earlier.gradient];
         if (isCharged) this.charged++;
-        if (concrete.setup.noise) oracle.sample(this.put(x), this.out, this.stream);
+        if (isStochastic) oracle.sample(this.put(x), this.out, this.stream);
         else oracle.gradient(this.put(x), this.out);
         this.lastQuery = entriesOf(x);
-        if (isOnPath) samples.push({ x: this.lastQuery, gradient: this.result() });
-        return this.result();
+        const gradient = this.result();
+        this.hasFailed ||= gradient.some(Number.isNaN) && this.lastQuery.every(Number.isFinite);
+        if (isOnPath) samples.push({ x: this.lastQuery, gradient: [...gradient] });
+        return gradient;
       });
   }
 
