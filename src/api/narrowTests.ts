@@ -7,13 +7,13 @@ import { operation, symbolic } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { isLiteral } from '../language/ir/traverse.js';
 import type { DeclaredCase, ParameterRule, Theorem } from '../model/definitions/theorem.js';
-import { AXES, textsOf } from '../model/problems/assumption.js';
+import { AXES } from '../model/problems/assumption.js';
 import { admissible } from '../model/simulation/admissibility.js';
 import { inEngineSymbols, parameterText } from '../model/simulation/describe.js';
 import type { GivenValues } from '../model/simulation/givenValues.js';
 import { claimedHorizons, hypothesisOf } from '../model/simulation/hypotheses.js';
 import { resolveDeclaredCase, theoremUnderTest } from '../model/simulation/prepareTestCase.js';
-import { candidates, isTested, type LoadedTheorem, nameOf } from '../model/simulation/registry.js';
+import { expectScenariosFit, isTested, type LoadedTheorem, nameOf } from '../model/simulation/registry.js';
 
 /**
  * Returns the theorem as `check` and `property` test it.
@@ -26,24 +26,11 @@ export function narrowTests(loaded: LoadedTheorem): Theorem {
 }
 
 /** The mutants of the handbook need its own scenarios. */
-function onChosenScenarios(loaded: LoadedTheorem): Theorem {
-  const { theorem, library, isUserTheorem } = loaded;
-  expectScenariosFit(loaded);
+function onChosenScenarios({ theorem, library, isUserTheorem }: LoadedTheorem): Theorem {
+  expectScenariosFit(library, theorem);
   const isChosen = (example: DeclaredCase): boolean =>
     AXES.every((axis) => !example[axis] || isTested(library, nameOf(library, example[axis].scenario), axis));
   return { ...theorem, tight: theorem.tight.filter(isChosen), ...(!isUserTheorem && { mutants: [], ablations: [] }) };
-}
-
-export function expectScenariosFit({ id, theorem, library }: LoadedTheorem): void {
-  const fitting = candidates(library, theorem, `theorem ${id}`).flatMap(({ scenarios }) => scenarios);
-  const unfit = library.testedScenarios?.find((name) => !fitting.some(([other]) => other === name));
-  if (unfit === undefined) return;
-  const { axis, satisfies } = library.scenarios[unfit];
-  throw new DefinitionError({
-    where: `options.scenarios, ${unfit}`,
-    problem: `this ${axis} does not fit the assumptions ${textsOf(theorem.assumptions).join(', ')}`,
-    advice: `It declares ${satisfies.join(', ') || 'nothing'}. Declare what else it satisfies, or leave it out.`,
-  });
 }
 
 /** An update rule takes 0/0 for 0, and other code does not. So a parameter such as epsilon is never drawn as 0. */

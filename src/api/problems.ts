@@ -14,6 +14,7 @@ import type { NamedInstance } from '../model/simulation/prepareTestCase.js';
 import {
   allFacts,
   candidates,
+  expectScenariosFit,
   type Library,
   nameOf,
   requirementsOf,
@@ -23,6 +24,7 @@ import { plainKernels } from '../numerics/kernels.js';
 import { hash } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
 import { libraryWith, type TheoremId, type UserDefinitions } from './handbook.js';
+import type { Problem as UserProblem } from './problem/problem.js';
 
 /** Identifies an objective function and its initial point, as `boundlab run --scenario NAME --instance JSON` does. */
 export type ProblemReference = Pick<NamedInstance, 'scenario' | 'instance'>;
@@ -42,10 +44,11 @@ export interface ProblemDescription extends ProblemReference {
   readonly constants: Readonly<Record<string, number>>;
 }
 
-/** The name of a scenario, your own scenario, a list of assumptions, or a theorem, which stands for its assumptions. */
+/** The name of a scenario, your own scenario or `Problem`, a list of assumptions, or a theorem, which stands for its assumptions. */
 export type ProblemSource<Name extends string = string, Assumed extends string = string, Own extends string = never> =
   | Known<Name, TheoremId | ScenarioName | Own>
   | Scenario
+  | UserProblem
   | readonly KnownAndInferred<Assumed, ProblemAssumption<Property | Own>>[]
   | Theorem;
 
@@ -154,6 +157,7 @@ interface ResolvedSource {
 
 export function resolveSource(source: ProblemSource, library: Library): ResolvedSource {
   if (typeof source === 'string') return { library, names: [expectObjective(library, source)], assumptions: [] };
+  if ('toScenarios' in source) return resolveSource(source.toScenarios()[0], library);
   if ('build' in source) {
     const name = nameOf(library, source);
     return resolveSource(name, { ...library, scenarios: { ...library.scenarios, [name]: source } });
@@ -167,6 +171,7 @@ export function objectivesSatisfying(library: Library, assumptions: readonly Req
   const objectives = candidates(library, { assumptions, claims: [] }, 'assumptions').find(
     ({ axis }) => axis === 'objective',
   );
+  expectScenariosFit(library, { assumptions, claims: [] });
   if (objectives?.scenarios.length) return objectives.scenarios.map(([name]) => name);
   throw new DefinitionError({
     where: 'assumptions',

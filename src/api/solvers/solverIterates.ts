@@ -16,7 +16,7 @@ import { expectDimension } from '../../engines/reproduce/problem/penalty.js';
 import type { MethodContext } from '../../model/definitions/methodContext.js';
 import type { SolverForm } from './solverForm.js';
 import type { SolverOracles } from './solverOracles.js';
-import { copyIterates, entriesOf, type Iterates, padIterates } from './userSolver.js';
+import { areEqual, copyIterates, entriesOf, type Iterates, padIterates } from './userSolver.js';
 
 type Point = readonly number[];
 
@@ -60,55 +60,72 @@ const LONG_RUN = { horizon: 2 ** 17, first: 1024 };
 /** Where any iterations will do, shorter runs give all of the first `count`, and then one for each factor `growth`. */
 const SHORTER_RUNS = { count: 12, growth: 1.25 };
 
-/** The most iterations that the shorter runs may take together. */
-const MAX_REPEATED = 2e7;
+/**
+ * The iterations of all shorter runs together. After `agreeing` of them have ended at the points of the gradients, those
+ * points are used. Otherwise the solver is refused after `most`.
+ */
+const REPEATED = { agreeing: 1e5, most: 2e7 };
+
+/** The points of the gradients are kept up to this number of entries. */
+const MAX_ENTRIES = 2e7;
 
 function fromRuns(call: SolverCall): IterateSource {
   const { form, oracles, start, horizon, need } = call;
   const isLong = horizon > LONG_RUN.horizon;
-  const repeats = isLong || form.returns === 'last iterate';
+  const isLastOnly = form.returns === 'last iterate';
+  const repeats = isLong || isLastOnly;
   const longest = { steps: 0, gradients: 0, iterates: [] as Point[], queries: [] as Point[], lastQuery: start };
   const shorter = { latest: 0, total: 0 };
 
   function iteratesOf(gradient: (x: ArrayLike<number>) => number[], steps: number): Point[] {
     const returned = oracles.guarded(() => call.solve(gradient, steps));
     const points = copyIterates(returned, start.length, steps);
-    if (form.returns === 'last iterate') return [points.at(-1) ?? start];
+    if (isLastOnly) return [points.at(-1) ?? start];
     return padIterates(points.slice(Number(form.hasStart && points.length > 1)), start, steps);
   }
 
-  function lengthen(k: number): void {
+  function lengthen(): void {
+    const steps = isLong ? Math.min(horizon, Math.max(LONG_RUN.first, 2 * longest.steps)) : horizon;
+    const keepsQueries = isLastOnly && form.queriesIterates && steps * start.length <= MAX_ENTRIES;
     const gradient = oracles.gradient({ repeats });
-    const readsQueries = form.returns === 'last iterate' && form.queriesIterates && ['history', 'sample'].includes(need(k));
     const queries: Point[] = [];
-    longest.steps = isLong ? Math.min(horizon, Math.max(LONG_RUN.first, 2 * longest.steps)) : horizon;
     longest.gradients = 0;
     longest.iterates = iteratesOf((x) => {
       longest.gradients++;
-      if (readsQueries) queries.push(entriesOf(x));
+      if (keepsQueries) queries.push(entriesOf(x));
       return gradient(x);
-    }, longest.steps);
+    }, steps);
+    longest.steps = steps;
     longest.lastQuery = oracles.lastQuery;
-    longest.queries = [longest.steps, longest.steps + 1].includes(queries.length) ? queries : [];
+    // An early stop or a line search changes their number.
+    longest.queries = [steps, steps + 1].includes(queries.length) ? queries : [];
   }
 
-  function runShorter(k: number): Point | undefined {
+  function earlierIterate(k: number): Point | undefined {
     const purpose = need(k);
+    if (purpose === 'none') return undefined;
+    if (longest.queries[k] && (purpose !== 'row' || shorter.total > REPEATED.agreeing)) return longest.queries[k];
     if (purpose === 'history' && form.dependsOnSteps) refuse('the claim is about all iterates of one run');
-    // The parameters and the bound belong to the horizon T, and the shorter run to another one.
-    if (purpose === 'none' || (form.dependsOnSteps && call.usesHorizon)) return undefined;
+    // The parameters and the bound belong to the horizon T, and a shorter run to another one.
+    if (form.dependsOnSteps && call.usesHorizon) return undefined;
     if (purpose === 'sample' && k > SHORTER_RUNS.count && k < SHORTER_RUNS.growth * shorter.latest) return undefined;
+    return runShorter(k);
+  }
+
+  function runShorter(k: number): Point {
     shorter.latest = k;
     shorter.total += k;
-    if (shorter.total > MAX_REPEATED) refuse('it would have to be run too often');
-    return iteratesOf(oracles.gradient({ repeats, isCharged: false }), k).at(-1);
+    if (shorter.total > REPEATED.most) refuse('it would have to be run too often');
+    const [point] = iteratesOf(oracles.gradient({ repeats, isCharged: false }), k);
+    if (!areEqual(longest.queries[k] ?? [], point)) longest.queries = [];
+    return point;
   }
 
   return {
     next(k) {
-      if (k > longest.steps) lengthen(k);
-      if (form.returns === 'list') return longest.iterates[k - 1];
-      if (k < longest.steps) return longest.queries[k] ?? runShorter(k);
+      if (k > longest.steps) lengthen();
+      if (!isLastOnly) return longest.iterates[k - 1];
+      if (k < longest.steps) return earlierIterate(k);
       oracles.lastQuery = longest.lastQuery;
       return longest.iterates[0];
     },

@@ -195,7 +195,7 @@ export function theoremProblems(theorem: TheoremInput, options: TestProblemsOpti
     const examples = tight.map((declared) => ['tight example', resolveDeclaredCase(underTest, declared)] as const);
     // The user's assumptions can give the same theorem another meaning.
     const findWorst = options.assumptions ? worstFunctions : cachedWorstFunctions;
-    const hardest = [...findWorst(underTest, fixed, control), ...examples]
+    const hardest = (library.testedScenarios ? [] : [...findWorst(underTest, fixed, control), ...examples])
       .filter(([, { instance }]) => instance.objective)
       .flatMap(([origin, testCase], i) =>
         ifAdmissible(() => draw(toReference(testCase), hash(options.seed ?? 1, i), origin)),

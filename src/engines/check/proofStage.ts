@@ -1,5 +1,6 @@
 /** The stage `proof`: checks the proofs in a theorem, and briefly searches for those that it lacks. */
 import { WORK_PER_SECOND } from '../../common/work.js';
+import { hasCode, NO_FORMULA } from '../../language/ir/boundCode.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { areContradictory } from '../../model/simulation/scenarioCombinations.js';
@@ -49,6 +50,8 @@ export function hasContradiction({ theorem, library }: TheoremUnderTest, index: 
 /** The stage holds only if every asserted claim is proved. */
 export function summarizeProofs(theorem: Theorem, records: readonly ProofRecord[]): ProofStage {
   const claims = theorem.claims.filter(({ expected }) => expected === 'holds');
+  if (claims.some(({ right }) => hasCode(right)) && records.length === 0)
+    return { outcome: 'not-applicable', why: NO_FORMULA, records };
   if (records.length === 0) return { outcome: 'not-applicable', why: 'no proof is written in the theorem', records };
   const rejected = records.filter(({ why }) => why !== undefined);
   if (rejected.length > 0) {

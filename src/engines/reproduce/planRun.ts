@@ -26,7 +26,7 @@ import { pow } from '../../numerics/pow.js';
 import { NoExperiment, reduceToClaim } from './definition.js';
 import { rateClaims } from './plan.js';
 import { distanceExponent, isAbout, leftSideTitle, type SharedMeasure, upperBounds } from './sharedMeasure.js';
-import { allConstants, fixedParameters, givenNumbers, tune } from './tuning.js';
+import { allConstants, fixedParameters, givenNumbers, tune, type Goal } from './tuning.js';
 
 export interface RunPlan {
   readonly underTest: TheoremUnderTest;
@@ -184,7 +184,9 @@ function tuneOrExplain(underTest: TheoremUnderTest, instance: ComposedInstance, 
     // A bound that depends on the run cannot be minimized beforehand.
     // A method is most stable if it does not move, so only a bound on the excess risk is minimized.
     const isStability = theorem.training && !theorem.training.sizes && !theorem.measures.includes(excessRisk);
-    const tuned = tune(underTest, instance, T, dependsOnRun(underTest) || isStability ? { cost: () => 1 } : {});
+    // A function may have no value at T. Its extrapolation is minimized then.
+    const ofBound: Goal = theorem.claims[0].right.op === 'code' ? { cost: (bound) => bound(T) } : {};
+    const tuned = tune(underTest, instance, T, dependsOnRun(underTest) || isStability ? { cost: () => 1 } : ofBound);
     if (tuned?.testCase.parameters.T === T) return tuned.testCase;
   } catch (error) {
     if (error instanceof NoExperiment) return error.reason;

@@ -8,7 +8,7 @@ import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js
 export function listSkippedTests(underTest: TheoremUnderTest): string[] {
   const chosen = underTest.library.testedScenarios?.join(', ');
   return [
-    ...(chosen ? [`other scenarios: only ${chosen} was tested, and no worst case was computed`] : []),
+    ...(chosen ? [`other problems: the tests are on ${chosen}`] : []),
     ...skippedForSystem(underTest),
   ];
 }

@@ -9,6 +9,7 @@ import { verdictStatus } from '../../api/verdictStatus.js';
 import { COLUMNS, formatRows, joinSections, type LabeledRow, plural, wrap } from '../../common/layout.js';
 import { shellWord } from '../../common/shell.js';
 import type { ClaimVerdict, Counterexample, Verdict } from '../../engines/testing/verdict.js';
+import { NO_FORMULA } from '../../language/ir/boundCode.js';
 import { STAGES } from '../../model/definitions/theorem.js';
 import { counterexampleLines } from './counterexample.js';
 import {
@@ -271,8 +272,8 @@ function nextSteps(verdict: Verdict): string[] {
     if (stages.worstCase === 'inconclusive') return [step('Inspect the worst case', command('worst-case'))];
     return [step('Test harder', command('check', ...seedFlag, `--level ${level === 'default' ? 'full' : 'deep'}`))];
   }
-  if (label === HOLDS.label)
-    return verdict.argument !== undefined && worstCases.length > 0 ? [step('Look for a proof', command('prove'))] : [];
+  const mayHaveProof = verdict.argument !== undefined && worstCases.length > 0 && verdict.stageReasons.proof !== NO_FORMULA;
+  if (label === HOLDS.label) return mayHaveProof ? [step('Look for a proof', command('prove'))] : [];
   return label in HINTS ? hint(HINTS[label]) : [];
 }
 
