@@ -8,6 +8,8 @@ it('documents every field of a theorem and of its proof', () => {
   const firstCells = read('docs/reference/theorem-fields.md')
     .match(/^\| [^|]*/gm)!
     .join('');
-  const fields = Object.keys({ ...THEOREM_FIELDS, ...PROOF_FIELDS });
+  // The public `theorem` makes this field from `measure` and `bound`.
+  const { boundCode: _, ...written } = THEOREM_FIELDS;
+  const fields = [...Object.keys({ ...written, ...PROOF_FIELDS }), 'measure', 'bound'];
   expect(fields.filter((field) => !firstCells.includes(`\`${field}\``))).toEqual([]);
 });

@@ -5,7 +5,19 @@ import type { Solver } from '../../src/index.js';
 import '../../src/vitest.js';
 import { fminConjugateGradient, fminGradientDescent, tensorFlow } from './otherLibraries.js';
 
+const SEEDS = [1, 2, 3, 4, 5];
+
 describe('fmin', () => {
+  it.each(SEEDS)('meets its bounds although it stops at a small gradient, with the seed %i', (seed) => {
+    expect(fminGradientDescent).toMeetBound('gd/pl-linear', { seed });
+    const setting = { assumes: ['pl(mu)', 'smooth(L)', 'minimizer'], measure: 'gap', seed } as const;
+    const withUsualStep: Solver = (gradient, x, steps, problem) =>
+      fminGradientDescent(gradient, x, steps, { value: problem.value, eta: 1 / problem.L } as never);
+    expect(withUsualStep).toMeetBound(({ L, mu, k, Delta }) => (1 - mu / L) ** k * Delta, setting);
+    // Its line search promises descent, but no theorem of the handbook covers its constants.
+    expect(fminConjugateGradient).toMeetBound(({ Delta }) => Delta, setting);
+  });
+
   it('has the iterates of gradient descent', () => {
     expect(fminGradientDescent).toMatchIterates('gradientDescent', { set: { eta: 0.1 } });
   });
@@ -17,6 +29,17 @@ describe('fmin', () => {
 
 describe('TensorFlow.js', () => {
   const momentum = { eta: 0.01, beta: 0.9 };
+
+  describe.each<[string, Solver]>([
+    ['gd/pl-linear', tensorFlow((train, { eta }) => train.sgd(eta))],
+    ['sgd/pl-constant-step', tensorFlow((train, { eta }) => train.sgd(eta))],
+    ['momentum/stochastic-pl', tensorFlow((train, { alpha, beta }) => train.momentum(alpha * (1 - beta), beta))],
+    // The backend adds 1e-7 under the root.
+    ['adaptive/adagrad-pl', tensorFlow((train, { alpha, eps }) => train.adagrad(alpha, eps - 1e-7))],
+    ['adam/nonconvex-epsilon', tensorFlow((train, { eta, beta1, beta2, eps }) => train.adam(eta, beta1, beta2, eps))],
+  ])('meets %s', (id, solver) => {
+    it.each(SEEDS)('with the seed %i', (seed) => expect(solver).toMeetBound(id, { seed }));
+  });
 
   it.each<[string, Record<string, number>, Solver]>([
     ['stochasticGradientDescent', { eta: 0.1 }, tensorFlow((train, { eta }) => train.sgd(eta))],

@@ -64,8 +64,8 @@ describe('the matchers', () => {
 });
 
 it.each([
-  { given: 5000, used: 60_000 },
-  { given: 200_000, used: 200_000 },
+  { given: 5000, used: 600_000 },
+  { given: 900_000, used: 900_000 },
 ])("turns the user's timeout of $given ms into $used ms", ({ given, used }) => {
   const pathOf = (file: string): string => fileURLToPath(new URL(`../../${file}`, import.meta.url));
   const folder = emptyFolder();

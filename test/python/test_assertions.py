@@ -80,9 +80,20 @@ def descent(gradient, x, steps, p):
 
 @pytest.mark.parametrize("id", ["sgd/nonconvex-fixed-step", "composite/proximal-gradient-convex"])
 def test_meets_bound_passes_descent_and_fails_ascent(id):
-    bl.assert_meets_bound(descent, id, count=5, steps=2)
-    with pytest.raises(AssertionError, match="First violation at k = "):
-        bl.assert_meets_bound(lambda g, x, n, p: descent(lambda y: -g(y), x, n, p), id, count=5, steps=3)
+    bl.assert_meets_bound(descent, id, quick=True, steps=2)
+    with pytest.raises(AssertionError, match="(?s)VIOLATED.*your solver.*update rule") as failure:
+        bl.assert_meets_bound(lambda g, x, n, p: descent(lambda y: -g(y), x, n, p), id, quick=True, steps=3)
+    assert "has not read" not in str(failure.value)
+
+
+def test_meets_bound_names_a_parameter_that_a_generator_has_not_read():
+    def own_step(gradient, x, steps, p):
+        while True:
+            x -= gradient(x) / p.L
+            yield x
+
+    with pytest.raises(AssertionError, match="has its own eta"):
+        bl.assert_meets_bound(own_step, "gd/strongly-convex-distance", quick=True, steps=3)
 
 
 def test_meets_bound_tests_a_function_at_every_iterate():
@@ -91,11 +102,11 @@ def test_meets_bound_tests_a_function_at_every_iterate():
             x -= gradient(x) / p.L
         return [x] * steps
 
-    setting = {"assumes": SMOOTH, "measure": "gap", "count": 5, "steps": 4}
+    setting = {"assumes": SMOOTH, "measure": "gap", "quick": True, "steps": 4}
     bl.assert_meets_bound(in_place, lambda L, D, k: L * D**2 / (4 * k + 2), **setting)
-    with pytest.raises(AssertionError, match="First violation at k = 2"):
+    with pytest.raises(AssertionError, match="Counterexample at k = 2"):
         bl.assert_meets_bound(in_place, lambda L, D, k: L * D**2 / 10.1 if k == 2 else np.inf, **setting)
-    with pytest.raises(bl.DefinitionError, match="mu has no value"):
+    with pytest.raises(bl.DefinitionError, match='"mu" is not defined'):
         bl.assert_meets_bound(in_place, lambda mu: mu, **setting)
 
 

@@ -19,11 +19,11 @@ export function findSymbols(call: (symbols: never) => number[], { withheld = [],
     names.add(name);
     return withheld.includes(name) ? undefined : (values[name] ?? typicalValue(name));
   };
-  let isFinite = false;
+  let hasResult = false;
   try {
-    isFinite = call(new Proxy(oracles, { get }) as never).every(Number.isFinite);
+    hasResult = call(new Proxy(oracles, { get }) as never).every(Number.isFinite);
   } catch {
     // The function has read its parameters by now. If the error is real, the first run reports it.
   }
-  return { names: [...names], isFinite };
+  return { names: [...names], hasResult };
 }

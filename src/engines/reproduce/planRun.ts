@@ -26,7 +26,7 @@ import { pow } from '../../numerics/pow.js';
 import { NoExperiment, reduceToClaim } from './definition.js';
 import { rateClaims } from './plan.js';
 import { distanceExponent, isAbout, leftSideTitle, type SharedMeasure, upperBounds } from './sharedMeasure.js';
-import { allConstants, fixedParameters, givenNumbers, tune, type Goal } from './tuning.js';
+import { allConstants, fixedParameters, type Goal, givenNumbers, tune } from './tuning.js';
 
 export interface RunPlan {
   readonly underTest: TheoremUnderTest;

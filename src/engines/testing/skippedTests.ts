@@ -7,10 +7,7 @@ import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js
 /** The worst case and the proof are not listed, since their stages give their own reasons. */
 export function listSkippedTests(underTest: TheoremUnderTest): string[] {
   const chosen = underTest.library.testedScenarios?.join(', ');
-  return [
-    ...(chosen ? [`other problems: the tests are on ${chosen}`] : []),
-    ...skippedForSystem(underTest),
-  ];
+  return [...(chosen ? [`other problems: the tests are on ${chosen}`] : []), ...skippedForSystem(underTest)];
 }
 
 function skippedForSystem({ theorem: { system }, skipped }: TheoremUnderTest): string[] {

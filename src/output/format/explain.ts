@@ -272,7 +272,8 @@ function nextSteps(verdict: Verdict): string[] {
     if (stages.worstCase === 'inconclusive') return [step('Inspect the worst case', command('worst-case'))];
     return [step('Test harder', command('check', ...seedFlag, `--level ${level === 'default' ? 'full' : 'deep'}`))];
   }
-  const mayHaveProof = verdict.argument !== undefined && worstCases.length > 0 && verdict.stageReasons.proof !== NO_FORMULA;
+  const mayHaveProof =
+    verdict.argument !== undefined && worstCases.length > 0 && verdict.stageReasons.proof !== NO_FORMULA;
   if (label === HOLDS.label) return mayHaveProof ? [step('Look for a proof', command('prove'))] : [];
   return label in HINTS ? hint(HINTS[label]) : [];
 }

@@ -1,0 +1,114 @@
+/** A solver, a bound function and a user's own problems in `check`, `property`, `reproduce` and the terminal. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { problems, property } from '../../src/fastCheck.js';
+import { diagonalQuadratic, positive, record } from '../../src/functions.js';
+import { check, on, Problem, replay, reproduce, type Solver, scenario, theorem } from '../../src/index.js';
+import { huber } from '../../src/scenarios.js';
+import { boundlab, emptyFolder, writeText } from '../cli/boundlab.js';
+import { CONVEX, descent, FORMS, logCosh } from '../support/solvers.js';
+
+const RULE = 'x+ = x - ∇f(x)/L';
+
+const stated = (method: string | Solver, factor: number, offset = 2) =>
+  theorem({ assumes: CONVEX, method, measure: 'gap', bound: ({ L, D, k }) => (L * D ** 2) / (factor * k + offset) });
+
+describe('a bound function', () => {
+  it('is compared with the worst case, and its rounding is no counterexample', () => {
+    expect(check(stated(RULE, 4), { quick: true }).verdict).toBe('holds');
+    expect(check(stated(RULE, 4, 2.001), { quick: true }).stages.worstCase).toBe('violated');
+  });
+
+  it('is a property together with a solver', () => {
+    const fails = (factor: number) => fc.check(property(stated(descent(), factor)), { seed: 1, numRuns: 50 }).failed;
+    expect([fails(4), fails(40)]).toEqual([false, true]);
+  });
+
+  it('has a counterexample that can be replayed', () => {
+    const tooSmall = stated(descent(), 40);
+    expect(replay(tooSmall, check(tooSmall, { quick: true }).counterexample!).verdict).toBe('violated');
+  });
+
+  it.each([
+    ['bound', `method: '${RULE}',\n bound: ({ k }) => { if (k === 7) throw new Error('mine'); return Infinity; }`],
+    [
+      'solver',
+      'bound: () => Infinity,\n *method(g, x, n) { for (;;) { if (n > 9) throw new Error("mine"); yield x; } }',
+    ],
+  ])('shows the line of an exception in a %s', async (_, fields) => {
+    const folder = emptyFolder();
+    const text = `import { theorem } from 'boundlab';
+      export default theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], measure: 'gap', ${fields} });`;
+    const { status, stderr } = await boundlab(['check', writeText(folder, 'mine.ts', text), '--quick'], folder);
+    expect(stderr).toMatch(/mine\.ts:3: error: the code threw Error: mine/);
+    expect(status).toBe(2);
+  });
+});
+
+describe('a solver', () => {
+  it.each(Object.entries(FORMS))('has the rate of its cell if it %s', { tags: 'release' }, (_, wrap) => {
+    const [mine, original] = reproduce(theorem('gd:pl').withMethod(wrap(descent()))).curves;
+    expect(mine.fitted).toBeCloseTo(original.fitted!, 6);
+  });
+
+  it('can be the method of an ablation', () => {
+    const counterexample = on(huber({ L: 1, kink: 1, start: 1 }), { T: 5 });
+    const without = { 'the step': { method: descent(0), counterexample, reason: 'it does not move' } };
+    const { ablations } = check(theorem({ assumes: CONVEX, method: RULE, claim: 'gap <= L*D^2/(2*k)', without }), {
+      quick: true,
+    });
+    expect(ablations).toMatchObject([{ verdict: 'violated' }]);
+  });
+});
+
+describe('the option scenarios', () => {
+  const mine = scenario({
+    title: 'Parabola',
+    satisfies: 'strongly-convex smooth minimizer',
+    instance: record({ L: positive(0.1, 10) }),
+    build: ({ L }) => ({
+      dim: 1,
+      start: [1],
+      minimizer: [0],
+      minimum: 0,
+      objective: diagonalQuadratic([L]),
+      facts: { 'strongly-convex': [L], smooth: [L], minimizer: [] },
+    }),
+  });
+
+  it('selects the objectives of each draw', () => {
+    const options = { scenarios: { mine } };
+    const drawn = fc.sample(property('sgd/pl-constant-step', options), { seed: 1, numRuns: 30 });
+    expect(new Set(drawn.map(([{ instance }]) => instance.objective!.scenario))).toEqual(new Set(['mine']));
+    const ofTheorem = fc.sample(problems('gd/pl-linear', options), { seed: 1, numRuns: 30 });
+    expect(new Set(ofTheorem.map(({ scenario }) => scenario))).toEqual(new Set(['mine']));
+  });
+
+  it('tests a bound on them alone, and says so', () => {
+    const onlyForParabolas = stated(RULE, 10);
+    expect(check(onlyForParabolas, { quick: true, scenarios: { mine } })).toMatchObject({
+      verdict: 'holds',
+      skippedTests: [expect.stringContaining('mine')],
+    });
+    const { counterexample } = check(onlyForParabolas, { quick: true, scenarios: { mine, logCosh } });
+    expect(counterexample).toMatchObject({ scenario: 'logCosh', description: { initialPoint: [5] } });
+  });
+
+  it('keeps the noise of a problem', () => {
+    const noisy = Problem.fromScenario(mine, { L: 1, noise: { variance: 0.25 } });
+    const [[{ instance }]] = fc.sample(property('sgd/pl-constant-step', { scenarios: { noisy } }), 1);
+    expect(instance.noise!.scenario).toBe('noisy (noise)');
+    expect(() => property('gd/pl-linear', { scenarios: { noisy } })).toThrow('this noise does not fit');
+    expect(() => property('sgd/pl-constant-step', { scenarios: { noisy, mine } })).toThrow('Test it alone');
+  });
+
+  it('refuses what would not be tested', () => {
+    expect(() => check('gd/pl-linear', { scenarios: { logCosh } })).toThrow('does not fit the assumptions');
+    expect(() => check('gd/pl-linear', { scenarios: { mine: {} as never } })).toThrow('scenario(), or a Problem');
+    expect(() => reproduce('gd/pl-linear', { scenarios: { logCosh } })).toThrow('the option "on"');
+  });
+
+  it('is not needed to draw one problem', () => {
+    expect(fc.sample(problems(logCosh), 1)[0].start).toEqual([5]);
+  });
+});
