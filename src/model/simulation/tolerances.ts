@@ -59,6 +59,12 @@ export const COMPUTATION_ERROR = 1e-10;
 /** The rounding error of an external optimizer, in units in the last place of its weights. */
 export const EXTERNAL_ULPS = 32;
 
+/**
+ * Its rounded step size changes a factor such as (1 - eta*L)^2 by up to two ulps, in the same direction in every
+ * iteration. The bound may therefore be exceeded by this many ulps for each iteration.
+ */
+export const EXTERNAL_ULPS_PER_STEP = 4;
+
 /** A strict inequality in a condition is undecided within this fraction of the largest value of its measure. */
 export const STRICT_TOLERANCE = 1e-12;
 
