@@ -1,6 +1,6 @@
 /** Narrows the test cases of a theorem: to the user's scenarios, to given values, and to what a solver can compute. */
 
-import { DefinitionError } from '../common/errors.js';
+import { DefinitionError, ScenarioError } from '../common/errors.js';
 import { attempt } from '../engines/testing/perturbTestCase.js';
 import { literal } from '../language/ir/build.js';
 import { operation, symbolic } from '../language/ir/formula.js';
@@ -13,7 +13,14 @@ import { inEngineSymbols, parameterText } from '../model/simulation/describe.js'
 import type { GivenValues } from '../model/simulation/givenValues.js';
 import { claimedHorizons, hypothesisOf } from '../model/simulation/hypotheses.js';
 import { resolveDeclaredCase, theoremUnderTest } from '../model/simulation/prepareTestCase.js';
-import { expectScenariosFit, isTested, type LoadedTheorem, nameOf } from '../model/simulation/registry.js';
+import {
+  expectScenariosFit,
+  isTested,
+  type Library,
+  type LoadedTheorem,
+  nameOf,
+} from '../model/simulation/registry.js';
+import { auditScenario } from '../model/simulation/validateScenario.js';
 
 /**
  * Returns the theorem as `check` and `property` test it.
@@ -28,9 +35,22 @@ export function narrowTests(loaded: LoadedTheorem): Theorem {
 /** The mutants of the handbook need its own scenarios. */
 function onChosenScenarios({ theorem, library, isUserTheorem }: LoadedTheorem): Theorem {
   expectScenariosFit(library, theorem);
+  for (const name of library.testedScenarios!) expectTrueConstants(name, library);
   const isChosen = (example: DeclaredCase): boolean =>
     AXES.every((axis) => !example[axis] || isTested(library, nameOf(library, example[axis].scenario), axis));
   return { ...theorem, tight: theorem.tight.filter(isChosen), ...(!isUserTheorem && { mutants: [], ablations: [] }) };
+}
+
+/** A test on a problem with false constants could pass for no reason. Any other part is built for its objective. */
+function expectTrueConstants(name: string, library: Library): void {
+  if (library.scenarios[name].axis !== 'objective') return;
+  const failure = auditScenario(name, library, { instances: 3 }).properties.find(({ found }) => found);
+  if (!failure) return;
+  throw new ScenarioError({
+    where: `options.scenarios, ${name}`,
+    problem: `it declares ${failure.property}, but ${failure.found}`,
+    advice: 'Correct its constants.',
+  });
 }
 
 /** An update rule takes 0/0 for 0, and other code does not. So a parameter such as epsilon is never drawn as 0. */

@@ -23,8 +23,7 @@ import {
 import { plainKernels } from '../numerics/kernels.js';
 import { hash } from '../numerics/random.js';
 import { floatField } from '../numerics/spaces/float64.js';
-import { libraryWith, type TheoremId, type UserDefinitions } from './handbook.js';
-import type { Problem as UserProblem } from './problem/problem.js';
+import { libraryWith, type TheoremId, type UserDefinitions, type UserProblem } from './handbook.js';
 
 /** Identifies an objective function and its initial point, as `boundlab run --scenario NAME --instance JSON` does. */
 export type ProblemReference = Pick<NamedInstance, 'scenario' | 'instance'>;

@@ -24,6 +24,15 @@ describe('a bound function', () => {
     expect([fails(4), fails(40)]).toEqual([false, true]);
   });
 
+  it('fails as a property of a solver if it is false only in long runs, and is then shrunk', () => {
+    const late = theorem({ assumes: CONVEX, method: descent(0.01), measure: 'gap', bound: ({ k }) => 1000 / k });
+    const { counterexample } = fc.check(property(late, { scenarios: { logCosh } }), { seed: 1, numRuns: 20 });
+    expect(counterexample).toBeNull();
+    const tooSmall = late.withClaim({ measure: 'gap', bound: ({ k }) => 300 / k });
+    const shrunk = fc.check(property(tooSmall, { scenarios: { logCosh } }), { seed: 1, numRuns: 20 }).counterexample;
+    expect(shrunk![0].parameters.T).toBeLessThan(400);
+  });
+
   it('has a counterexample that can be replayed', () => {
     const tooSmall = stated(descent(), 40);
     expect(replay(tooSmall, check(tooSmall, { quick: true }).counterexample!).verdict).toBe('violated');
@@ -106,6 +115,13 @@ describe('the option scenarios', () => {
     expect(() => check('gd/pl-linear', { scenarios: { logCosh } })).toThrow('does not fit the assumptions');
     expect(() => check('gd/pl-linear', { scenarios: { mine: {} as never } })).toThrow('scenario(), or a Problem');
     expect(() => reproduce('gd/pl-linear', { scenarios: { logCosh } })).toThrow('the option "on"');
+  });
+
+  it('refuses a problem whose constant is false, or whose minimizer cannot be computed', () => {
+    const setting = { start: [5], assumes: ['convex', 'smooth(L)'], constants: { L: 0.1 } } as const;
+    const steep = Problem.fromFunction(([x]) => [x ** 2 / 2, [x]], { ...setting, minimizer: [0] });
+    expect(() => property(stated(RULE, 4), { scenarios: { steep } })).toThrow('it declares smooth, but');
+    expect(() => Problem.fromFunction(([x]) => [x, [1]], setting)).toThrow('no minimizer was found');
   });
 
   it('is not needed to draw one problem', () => {

@@ -2,6 +2,7 @@
 
 import { type Control, reporter } from '../../common/control.js';
 import { DefinitionError, formatValue, InstanceError } from '../../common/errors.js';
+import { formatCount } from '../../common/layout.js';
 import { drawFrom } from '../../engines/reproduce/miniBatches.js';
 import { type Accuracy, estimateOptimum } from '../../engines/reproduce/optimum.js';
 import {
@@ -186,6 +187,11 @@ function withOptimum(
     const { accuracy, ...solution } = optimum;
     return { problem: { ...problem, ...solution, facts: solved }, accuracy };
   }
+  if (isSolvable && implied.smooth)
+    reject(
+      `no minimizer was found in ${formatCount(MAX_ITERATIONS)} iterations, so the loss has none or is very ill-conditioned`,
+      'Give it as "minimizer", add a ridge term, or give a "lowerBound" for the theorems that need no minimizer.',
+    );
   return { problem: withLowerBound(problem, lowerBound) };
 }
 

@@ -169,7 +169,9 @@ function decideSuspects(
   suspected: ComparisonRecord[],
   mode: ComparisonMode,
 ): DecidedSuspects {
-  const { suspects: limit, precise } = runner.effort;
+  const { precise } = runner.effort;
+  // In float32, most runs exceed a tight bound by rounding. Deciding them needs no high precision, and so costs little.
+  const limit = runner.underTest.theorem.method?.external ? Infinity : runner.effort.suspects;
   let inconclusiveReason: string | undefined;
   let violation: Violation | undefined;
   let roundingErrors = 0;
