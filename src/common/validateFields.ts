@@ -9,7 +9,7 @@ export type Check = ((value: unknown) => string | undefined) & {
   readonly entry?: { readonly check: Check; readonly what: string };
 };
 
-const isPlainObject = (value: unknown): value is object =>
+export const isPlainObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && Object.getPrototypeOf(value) !== null;
 
 export const text: Check = (value) => (typeof value === 'string' && value.trim() !== '' ? undefined : 'a string');
