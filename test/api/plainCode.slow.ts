@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { problems, property } from '../../src/fastCheck.js';
 import { diagonalQuadratic, positive, record } from '../../src/functions.js';
-import { check, on, Problem, replay, reproduce, type Solver, scenario, theorem } from '../../src/index.js';
+import { check, on, Problem, replay, reproduce, run, type Solver, scenario, theorem } from '../../src/index.js';
 import { huber } from '../../src/scenarios.js';
 import { boundlab, emptyFolder, writeText } from '../cli/boundlab.js';
 import { CONVEX, descent, FORMS, logCosh } from '../support/solvers.js';
@@ -58,6 +58,18 @@ describe('a solver', () => {
   it.each(Object.entries(FORMS))('has the rate of its cell if it %s', { tags: 'release' }, (_, wrap) => {
     const [mine, original] = reproduce(theorem('gd:pl').withMethod(wrap(descent()))).curves;
     expect(mine.fitted).toBeCloseTo(original.fitted!, 6);
+  });
+
+  it('has its bound on a problem without a minimizer', () => {
+    const on = Problem.fromFunction(([x]) => [Math.log1p(Math.exp(-x)), [-1 / (1 + Math.exp(x))]], {
+      start: [0],
+      assumes: ['smooth(L)'],
+      constants: { L: 0.25 },
+      lowerBound: 0,
+    });
+    const claim = 'meanGradSquared <= 2*L*Delta/k when k >= 1';
+    const mine = theorem({ assumes: ['smooth(L)', 'bounded-below'], method: descent(), claim });
+    expect(run(mine, { on, steps: 20 }).curves).toMatchObject([{ status: 'within bound' }]);
   });
 
   it('can be the method of an ablation', () => {
