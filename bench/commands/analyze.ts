@@ -59,7 +59,7 @@ export function ratesOnDataBench(): string {
       const name = `${count}.csv`;
       writeLines(folder, name, count, (random) => denseLine(random, 20, 3));
       const options = ['--data', name, '--loss', 'logistic', '--ridge', '0.001'];
-      return ['gd:convex', 'sgd:pl'].map((cell) => timed(['reproduce', cell, ...options], folder));
+      return ['gd:convex', 'sgd-decaying:pl'].map((cell) => timed(['reproduce', cell, ...options], folder));
     });
     return `Rows of 20 dense features\n\n${table(['command', 'seconds', 'peak MB', 'exit status'], rows)}`;
   } finally {

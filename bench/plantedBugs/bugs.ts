@@ -185,7 +185,7 @@ const ONCE_MISSED: readonly Bug[] = [
     wrong: 'compare(sy, of(0)) < 0',
   },
   {
-    row: 'newton',
+    row: 'cubic-newton',
     fault: 'doubles the cubic term',
     file: 'src/model/library/methods/cubicNewton.ts',
     correct: 'grad, regularization,',

@@ -60,8 +60,8 @@ export const WITHOUT_IDEA: readonly Bug[] = [
     wrong: "v + (1 - beta2)*g(x)^2', 'x+ = x - eta",
   },
   {
-    row: 'adam',
-    fault: 'drops the running maximum of AMSGrad',
+    row: 'amsgrad',
+    fault: 'drops the running maximum',
     file: 'src/model/library/methods/adaptive.ts',
     correct: "'v+ = max(v, s+)'",
     wrong: "'v+ = s+'",

@@ -1,6 +1,7 @@
 /** D-PSGD: the theorem and the experiment of each cell, and the ablation. */
 
 import { type MethodRow, on } from 'boundlab';
+import { decentralizedSgd, diffusionSgd, diffusionSgdAtNode } from 'boundlab/methods';
 import {
   coordinateSigns,
   noNoise,
@@ -19,6 +20,8 @@ export default {
   name: 'D-PSGD',
   group: 'Decentralized',
   rank: 190,
+  methods: [decentralizedSgd, diffusionSgd, diffusionSgdAtNode],
+  noise: 'yes',
   rule: {
     equations: ['x^i_{k+1} = \\sum_{j=1}^n W_{ij} x^j_k - \\eta\\, g_i(x^i_k)'],
     explanation:
@@ -77,6 +80,7 @@ export default {
       theorem: 'stability/decentralized-sgd-per-node',
       claim: 'gap',
       order: 'ηT/(nm)',
+      baseline: 'SGD',
       variant: 'convex losses',
       note: 'convex losses, n nodes of m examples',
       rate: againstExamples('m', ring, { eta: '0.2/L', r: 1 }),

@@ -2,9 +2,10 @@
 
 import { type MethodRow, on } from 'boundlab';
 import { pow } from 'boundlab/math';
+import { entropySgd } from 'boundlab/methods';
 import { localEntropyCurvature } from './shared/localEntropy.js';
 import { convex, faintNoise, nonConvex, pl, scaledNoise, stronglyConvex } from './shared/problems.js';
-import { againstExamples, againstT, floorAgainst, upTo } from './shared/sweeps.js';
+import { againstExamples, againstT, upTo } from './shared/sweeps.js';
 
 /** The scope grows with the horizon and the thermal noise falls, so that the floor falls like 1/√T. */
 const innerLoop = (T: number) => ({
@@ -19,6 +20,8 @@ export default {
   name: 'Entropy-SGD',
   group: 'Seeking flat minima',
   rank: 110,
+  methods: [entropySgd],
+  noise: 'yes',
   rule: {
     equations: [
       'y \\gets y - \\tau (g(y) + \\gamma (y - x_k)) + \\sqrt{\\tau}\\, \\varepsilon u',
@@ -37,7 +40,7 @@ export default {
       claim: 'pl',
       implied: true,
       order: '(1 − cημ)^k + floor',
-      baseline: 'SGD’s bound + penalty',
+      baseline: 'SGD',
       note: 'scope γ ≥ 3L, too large to seek wide valleys',
       variant: 'large scope',
       rate: {
@@ -50,7 +53,7 @@ export default {
       theorem: 'sharpness/entropy-sgd',
       claim: 'convex',
       order: '1/√T + floor',
-      baseline: 'SGD’s bound + penalty',
+      baseline: 'SGD',
       note: 'scope γ ≥ 3L, too large to seek wide valleys',
       variant: 'large scope',
       rate: {
@@ -63,7 +66,7 @@ export default {
       theorem: 'sharpness/entropy-sgd',
       claim: 'pl',
       order: '(1 − cημ)^k + floor',
-      baseline: 'SGD’s bound + penalty',
+      baseline: 'SGD',
       note: 'scope γ ≥ 3L, too large to seek wide valleys',
       variant: 'large scope',
       rate: {
@@ -76,7 +79,7 @@ export default {
       theorem: 'sharpness/entropy-sgd',
       claim: 'nonconvex',
       order: '1/√T + floor',
-      baseline: 'SGD’s bound + penalty',
+      baseline: 'SGD',
       note: 'scope γ ≥ 3L, too large to seek wide valleys',
       variant: 'large scope',
       rate: {
@@ -90,25 +93,28 @@ export default {
       theorem: 'stability/entropy-sgd-convex',
       claim: 'gap',
       order: 'ηT/n',
-      baseline: 'SGD’s bound',
+      baseline: 'SGD',
       variant: 'convex losses',
       note: 'convex losses; the paper’s non-convex bound cannot be tested, since it is approximate and its hypotheses conflict',
       rate: againstExamples('n', { eta: 0.5, gamma: 1, tau: 0.2, alpha: 0.75, eps: 0.001, K: 3, T: 20 }),
     },
+  },
+  emptyCells: {
     scaling: {
-      theorem: 'sharpness/entropy-sgd',
-      claim: 'pl',
-      order: 'floor ε²',
-      variant: 'price of the idea',
-      note: 'scope γ ≥ 3L, too large to seek wide valleys; any perturbation of this size leaves such a floor, so it does not test the idea',
-      rate: {
-        on: ({ epsilon }) =>
-          on(pl, faintNoise, { M: 4, eta: 0.49, gamma: 4, tau: 0.25, alpha: 0.75, eps: epsilon, T: 400 }),
-        ...floorAgainst('thermal noise', { epsilon: [0.1, 0.001] }),
-      },
+      reason: 'no such law in its theorems',
+      note:
+        'Any perturbation of the same size leaves the same floor, so that floor says nothing about the idea of ' +
+        'the method.',
     },
   },
   otherTheorems: [
+    {
+      setting: 'non-convex',
+      theorem: 'sharpness/entropy-sgd-keeps-moving',
+      order: 'step ≳ ε',
+      partial: true,
+      note: 'a lower bound on the length of a step, which a method without thermal noise violates',
+    },
     {
       setting: 'non-convex',
       theorem: 'sharpness/local-entropy-curvature',

@@ -66,7 +66,18 @@ export default {
   group: 'Training',
   rank: 330,
   theorems: [
-    { theorem: 'stability/sgd-strongly-convex', claim: 'gap' },
+    {
+      theorem: 'stability/sgd-strongly-convex',
+      claim: 'gap',
+      after: 'hardt2016',
+      note: 'the constant of their Theorem 3.9, with weight decay in place of the projection',
+    },
+    {
+      theorem: 'stability/erm-regularized',
+      claim: 'loss',
+      after: 'bousquet2002',
+      note: 'the minimizer of convex losses with a penalty, whichever method finds it',
+    },
     { theorem: 'adaptive/overfitting', claim: 'leastNorm' },
   ],
   findings: [weightDecay, adaptiveOverfitting],

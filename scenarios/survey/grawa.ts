@@ -13,6 +13,9 @@ export default {
   name: 'GRAWA',
   group: 'Distributed',
   rank: 170,
+  // Our method has no local steps, so it is a variant of the paper’s.
+  methods: [],
+  noise: 'yes',
   rule: {
     equations: [
       'x^i_{k+1} = x^i_k - \\eta\\, g_i(x^i_k) - \\alpha (x^i_k - z_k)',
@@ -31,7 +34,8 @@ export default {
       claim: 'pl',
       implied: true,
       order: '(1 − ημ)^k + floor',
-      baseline: 'SGD’s bound + penalty',
+      partial: true,
+      baseline: 'SGD',
       note: 'communicates in every step, unlike the paper; the penalty grows with n',
       variant: 'no local steps',
       rate: {
@@ -44,8 +48,8 @@ export default {
       theorem: 'distributed/grawa',
       claim: 'convex',
       order: '1/T^(1/3)',
+      partial: true,
       law: 'none',
-      baseline: 'SGD’s bound + penalty',
       note: 'communicates in every step, unlike the paper; the penalty grows with n',
       variant: 'no local steps',
       rate: {
@@ -59,7 +63,8 @@ export default {
       theorem: 'distributed/grawa',
       claim: 'pl',
       order: '(1 − ημ)^k + floor',
-      baseline: 'SGD’s bound + penalty',
+      partial: true,
+      baseline: 'SGD',
       note: 'communicates in every step, unlike the paper; the penalty grows with n',
       variant: 'no local steps',
       rate: {
@@ -72,7 +77,8 @@ export default {
       theorem: 'distributed/grawa',
       claim: 'nonconvex',
       order: '1/√T',
-      baseline: 'SGD’s bound + penalty',
+      partial: true,
+      baseline: 'SGD',
       note: 'communicates in every step, unlike the paper; the penalty grows with n',
       variant: 'no local steps',
       rate: {

@@ -2,6 +2,7 @@
 
 import { type MethodRow, on } from 'boundlab';
 import { pow, tabulate } from 'boundlab/math';
+import { heterogeneousLocalSgd, localSgd } from 'boundlab/methods';
 import { gaussian, lopsidedSquare, tiltedLopsidedSquares, tiltedQuadratics } from 'boundlab/scenarios';
 import { convex, faintNoise, noise, nonConvex, pl, scaledNoise } from './shared/problems.js';
 import { againstExamples, againstK, againstNT, upTo } from './shared/sweeps.js';
@@ -21,6 +22,8 @@ export default {
   name: 'Local SGD',
   group: 'Distributed',
   rank: 180,
+  methods: [heterogeneousLocalSgd, localSgd],
+  noise: 'yes',
   rule: {
     equations: [
       'y^i_k = x^i_k - \\eta\\, g_i(x^i_k)',
@@ -48,7 +51,6 @@ export default {
       theorem: 'distributed/local-sgd-identical-convex',
       order: '1/√(nT)',
       improvesOn: 'one worker',
-      note: 'identical data',
       variant: 'identical data',
       rate: {
         ...againstNT(1, 64, (M, T) => on(convex, scaledNoise(0.3), { H: 2, M, eta: 2 * Math.sqrt(M / T) })),
@@ -58,7 +60,6 @@ export default {
     pl: {
       theorem: 'distributed/local-sgd-pl',
       order: '(1 − ημ)^k + floor',
-      note: 'identical data',
       variant: 'identical data',
       rate: {
         on: on(pl, faintNoise, { H: 4, M: 4, eta: 0.12 }),
@@ -70,7 +71,6 @@ export default {
       theorem: 'distributed/local-sgd-identical-nonconvex',
       order: '1/√(nT)',
       improvesOn: 'one worker',
-      note: 'identical data',
       variant: 'identical data',
       rate: {
         ...againstNT(1, 32, (M, T) => on(nonConvex, scaledNoise(2.5), { H: 2, M, eta: 0.9 * Math.sqrt(M / T) })),
@@ -81,7 +81,7 @@ export default {
       theorem: 'stability/local-sgd-convex',
       claim: 'gap',
       order: 'ηT/(nm)',
-      baseline: 'SGD’s bound',
+      baseline: 'SGD',
       variant: 'convex losses',
       note: 'convex losses, n nodes of m examples',
       rate: againstExamples('m', { n: 4, eta: '0.2/L', H: 10 }),

@@ -15,6 +15,7 @@ export const ROW_RULES = [
   'test/survey/wrongMethods.slow.ts',
   'test/survey/scalingCells.slow.ts',
   'test/survey/orders.slow.ts',
+  'test/survey/marks.slow.ts',
   'test/engines/reproduce/cellRates.slow.ts',
 ];
 

@@ -40,7 +40,7 @@ type Entry = readonly [
 export const METHODS: readonly Entry[] = [
   ['GD', 'gd:non-convex', EXACT, { eta: '1/L' }, 'eta'],
   ['SGD', 'sgd:non-convex', BATCH, {}, 'eta'],
-  ['Momentum', 'momentum:non-convex', BATCH, { beta: 0.9 }, 'alpha'],
+  ['Momentum', 'heavy-ball:non-convex:other', BATCH, { beta: 0.9 }, 'alpha'],
   ['SVRG', 'variance-reduction:non-convex', ROW, { m: 200 }, 'eta'],
   ['AdaGrad', 'adaptive/adagrad-nonconvex', BATCH, {}, 'alpha'],
   ['RMSProp', 'adaptive/rmsprop-nonconvex', BATCH, {}, 'alpha'],

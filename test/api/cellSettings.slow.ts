@@ -26,7 +26,7 @@ const INERT: Readonly<Record<string, string>> = {
   // The step size is min(h/L, c*.../sqrt(T)), and the runs are short.
   'sgd:non-convex': 'c',
   // The first trial of each line search passes Armijo's test.
-  'l-bfgs:generalization': 'c',
+  'l-bfgs:strongly-convex': 'c',
   // On a quadratic with exact line search, every memory gives the iterates of conjugate gradients.
   'l-bfgs:scaling': 'm',
   // M exact gradients are added, with the step size 1/M.

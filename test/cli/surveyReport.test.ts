@@ -39,7 +39,7 @@ const cell = (method: string, setting: string, rate: object, fields = {}) =>
 const finding = (method: string, headline: string, fields: object) =>
   ({ method, seed: 1, experiment: { id: `${method}/idea`, headline, ...fields } }) as SurveyLine;
 
-const ROWS = ['barzilai-borwein', 'adam', 'local-sgd', 'flatness'];
+const ROWS = ['barzilai-borwein', 'adam', 'amsgrad', 'local-sgd', 'flatness'];
 const sublinear = power('k', 'iterations', -0.98, -1);
 const counterexample = { ...sublinear, status: 'measured', boundLabel: 'lower bound' };
 const speedup = power('nT', 'steps of all workers', -0.46, -0.5);
@@ -54,14 +54,14 @@ const PASSED = [
     { ...sublinear, status: 'measured', fitted: null, boundSlope: null },
     { proved: true },
   ),
-  cell('adam', 'pl', { ...linear(0.65, 0.999998), loose: 'the bound needs 200,000 times the measured iterations' }),
-  claim('adam/other', { method: 'adam', setting: 'pl', rate: sublinear }),
+  cell('amsgrad', 'pl', { ...linear(0.65, 0.999998), loose: 'the bound needs 200,000 times the measured iterations' }),
+  claim('adam/other', { method: 'amsgrad', setting: 'pl', rate: sublinear }),
   cell('local-sgd', 'convex', speedup, { proved: true }),
   cell('local-sgd', 'non-convex', speedup),
   cell('local-sgd', 'generalization', power('m', 'examples per worker', -1.04, -1)),
   cell('local-sgd', 'scaling', workers),
   claim('flatness/rescaling', { topic: 'flatness' }),
-  finding('adam', 'The running maximum repairs Adam with a short memory', {
+  finding('amsgrad', 'The running maximum repairs Adam with a short memory', {
     status: 'separated',
     retuning: 'survives',
   }),
@@ -123,14 +123,14 @@ it('prints the whole survey on one screen, of which the README shows a part', ()
   }));
   const lines = print(rows, stored as SurveyLine[]).text.split('\n');
   expect(lines.length).toBeLessThanOrEqual(45);
-  expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
-  const [, excerpt] = /```text\n( +str\.conv.*?)\n```/s.exec(read('README.md'))!;
+  expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
+  const [, excerpt] = /```text\n( +noise str\.conv.*?)\n```/s.exec(read('README.md'))!;
   expect(lines).toEqual(expect.arrayContaining(excerpt.split('\n').filter((line) => line !== '...')));
 });
 
 it('marks a cell as failed in the overview if only its property test fails', () => {
   const { text } = print(selectRows([]), [cell('sgd', 'pl', sublinear, { verdict: 'violated' })]);
-  expect(text).toMatch(/^SGD +… 1\/k +… 1\/√T +✗ 1\/k /m);
+  expect(text).toMatch(/^SGD +yes … linear\+ +… 1\/√T\* +✗ linear\+ /m);
 });
 
 it('prints a row of the overview when its tasks have ended, and says what a quick run omits', () => {
@@ -140,7 +140,7 @@ it('prints a row of the overview when its tasks have ended, and says what a quic
     const report = new SurveyReport(selectRows([]), false, true);
     report.add({ id: 'rates/gd', entries: [cell('gd', 'convex', sublinear)] } as unknown as SurveyResult);
     report.printRows(new Set(['rates/sgd']));
-    expect(text).toMatch(/^ +str\.conv.*\nGD .*✓ 1\/k.*\n$/);
+    expect(text).toMatch(/^ +noise str\.conv.*\nGD .*✓ 1\/k.*\n$/);
     report.finish(0);
   });
   expect(text).toMatch(/^Omitted +the findings and the searches/m);

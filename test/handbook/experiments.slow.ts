@@ -20,7 +20,15 @@ const ofMethodsAndGeneralization = selectedRows
   .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })));
 
 /** The methods that have rates, but no ablation. */
-const WITHOUT_FINDING = ['barzilai-borwein', 'conjugate-gradient', 'natural-gradient', 'variance-reduction'];
+const WITHOUT_FINDING = [
+  'sgd',
+  'variance-reduction',
+  'conjugate-gradient',
+  'barzilai-borwein',
+  'cubic-newton',
+  'stochastic-l-bfgs',
+  'natural-gradient',
+];
 
 it.each(selectedRows.filter((row) => isMethodRow(row) && !WITHOUT_FINDING.includes(row)))(
   '%s has an ablation',

@@ -85,7 +85,7 @@ def mean_gaps(method, values, steps, workers=1, split=None):
 @pytest.mark.parametrize(
     ("cell", "method", "values", "layout"),
     [
-        ("momentum:pl", momentum, {"alpha": 0.02, "beta": 0.5}, {}),
+        ("heavy-ball:pl", momentum, {"alpha": 0.02, "beta": 0.5}, {}),
         ("smoothout:pl", smoothout, {"eta": 0.03, "a": 0.01}, {}),
         ("easgd:pl", easgd, {"eta": 0.03, "alpha": 0.1, "beta": 0.4}, {"workers": 4}),
         ("local-sgd:pl", local_sgd, {"eta": 0.1, "H": 16}, {"workers": 5}),

@@ -24,15 +24,23 @@ import { itInSuite, selectedRows } from '../support/selection.js';
 
 type Values = Readonly<Record<string, number>>;
 
-/** Evaluates a text such as 'regret √(k log k)'. A floor counts as 0, and a letter without a value as `other`. */
+const LETTERS: Readonly<Record<string, string>> = { c1: 'c₁', c2: 'c₂', eps: 'ε' };
+
+/**
+ * Evaluates a text such as '√(log k/k), average regret', for which it returns the total regret. A floor counts as
+ * 0, and a letter without a value as `other`.
+ */
 function evaluateOrder(order: string, values: Values, other = 1): number {
-  const byLetter = Object.fromEntries(Object.entries(values).map(([name, value]) => [unicodeSymbol(name), value]));
+  const byLetter = Object.fromEntries(
+    Object.entries(values).map(([name, value]) => [LETTERS[name] ?? unicodeSymbol(name), value]),
+  );
   const formula = order
-    .replace(/^independent of .$/, '1')
-    .replace(/^(regret|floor|step) | steps$| \+ floor$/, '')
+    .replace(/^free of .$/, '1')
+    .replace(/(.*), average regret$/, 'k($1)')
+    .replace(/^(floor|linear,|quadratic,) | steps$| \+ floor$|, q < 1$/g, '')
     .replace('nT', 'nT' in values ? `(${values.nT})` : 'nT')
     .replace(/(√|log )(\p{L})/gu, '$1($2)')
-    .replace(/log |exp|min|(\p{L})/gu, (word, letter) => (letter ? `(${byLetter[letter] ?? other})` : word.trim()))
+    .replace(/log |exp|min|(\p{L}[₁₂]?)/gu, (word, letter) => (letter ? `(${byLetter[letter] ?? other})` : word.trim()))
     .replaceAll('√', 'sqrt')
     .replaceAll('²', '^(2)')
     .replaceAll('−', '-')
@@ -41,13 +49,16 @@ function evaluateOrder(order: string, values: Values, other = 1): number {
   return calculate(formula);
 }
 
-/** The quotient of the logarithms of the two factors. With a constant c, it must only be independent of the step size and of mu. */
+/**
+ * The quotient of the logarithms of the two factors. With a constant c that the theorem lacks, it must only be
+ * independent of the step size and of mu.
+ */
 function compareFactors(experiment: Experiment, order: string): number {
   const { sweep } = measureDecay({ ...experiment, values: [1, 2, 3, 4] }, { seed: 1, runs: 2, report() {} });
   const scope = sweep.boundScope!;
   const quotient = (values: Values): number =>
-    readBoundSlope(experiment.claim, values) / Math.log(evaluateOrder(order, { ...values, k: 1, c: 1 }, Number.NaN));
-  if (!order.includes('c')) return quotient(scope);
+    readBoundSlope(experiment.claim, values) / Math.log(evaluateOrder(order, { c: 1, ...values, k: 1 }, Number.NaN));
+  if (!/c(?![₁₂])/.test(order) || 'c' in scope) return quotient(scope);
   const step = order.includes('α') ? 'alpha' : 'eta';
   const scaled = (ofStep: number, ofMu: number) =>
     quotient({ ...scope, [step]: ofStep * scope[step], mu: ofMu * scope.mu });
@@ -82,9 +93,14 @@ function compareFar(experiment: Experiment, order: string): number | undefined {
 /** Returns the exponent of bound/order on the later half of the stored curve. */
 function compareStored(cell: GridCell, order: string): number {
   const { points, variable } = storedResults.cells[surveyKey(cellPosition(cell))].rate!;
+  // An order on generalization has T as well as n. The runs on data need only its factor in n.
+  const { on, model } = cell.rate!;
+  const T = on && !model && variable === 'n' ? cellExperiment(cell).casesAt(points[0].x)[0].parameters.T : 1;
   const quotients = points.slice(points.length >> 1).map(({ x, bound }) => ({
     x,
-    measured: (bound! * (cell.law === 'logarithm' ? Math.log(x) : 1)) / evaluateOrder(order, { [variable]: x }),
+    measured:
+      (bound! * (cell.law === 'logarithm' ? Math.log(x) : 1)) /
+      evaluateOrder(order, { T: Number(T ?? 1), [variable]: x }),
     bound: 1,
   }));
   return exponentOf(quotients);
@@ -94,6 +110,7 @@ function compareStored(cell: GridCell, order: string): number {
 function findDeviation(cell: GridCell, order: string): string | undefined {
   const experiment = cellExperiment(cell);
   if (showsLinearRate(experiment)) {
+    if (order === 'linear') return undefined;
     const quotient = compareFactors(experiment, order);
     return Math.abs(quotient - 1) < 0.01 ? undefined : `the bound is ${quotient} times as fast`;
   }
@@ -115,8 +132,8 @@ describe.each(cells)('the order $order of $method, $setting', (cell) => {
 itInSuite.each([
   ['momentum:strongly-convex', '(1 − 1/κ)^k'],
   ['easgd:pl', '(1 − cη²μ)^k + floor'],
-  ['sgd:pl', 'log k/k'],
-  ['adagrad:strongly-convex', 'regret √k'],
+  ['sgd-decaying:pl', 'log k/k'],
+  ['adagrad:strongly-convex', '1/√k, average regret'],
   ['momentum:scaling', 'κ steps'],
 ])('rejects for %s the order %s', (name, order) => {
   expect(findDeviation(findCell(name), order)).toMatch(/\d/);

@@ -43,13 +43,19 @@ export default theorem({
         },
       },
     },
+    boundary: {
+      claim: 'alpha <= limit when rate < 0.999 and mod(p, 2) == 1',
+      summary: 'the second claim as a bound on the moving rate of a method that converges',
+      standing: 'conjectured',
+      mutants: { 'limit/2': { counterexample: scalarQuadratic(3, 1, 0.9), reason: 'halves the region of stability' } },
+    },
   },
   proofIdea:
     'A turn is a symmetric map of one worker and the center, and leaves the others alone. Up to the limit its ' +
     'eigenvalues lie in $[-1, 1]$, so no product of turns stretches anything.',
 
   testRanges: { p: '1..9', alpha: '[0.01*limit, 2*limit]' },
-  examples: [scalarQuadratic(3, 1, 0.999), scalarQuadratic(3, 1, 1.003)],
+  examples: [scalarQuadratic(3, 1, 0.999), scalarQuadratic(3, 1, 1.003), scalarQuadratic(3, 1, 0.9)],
 });
 
 function scalarQuadratic(p: number, c: number, a: number) {

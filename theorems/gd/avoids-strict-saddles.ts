@@ -56,31 +56,45 @@ export default theorem({
     apart: '$\\|x_k - y_k\\|$ distance of the two runs [X]',
     shift: '$\\|x_0 - y_0\\|$ distance of the initial points [X]',
   },
-  claim: 'apart >= (1 + eta*(gamma - sqrt(2)*L))^k*shift',
-  standing:
-    'derived: Let u and v be the norms of the parts of x - y along the negative and the other eigenvalues of H. Suppose that v <= u, as at the start. A step gives u+ >= (1 + eta gamma) u - a and v+ <= v + b, where a^2 + b^2 <= 2 (eta L u)^2 by smoothness. Then a + b <= 2 eta L u <= eta gamma u, so v+ <= u+. And a <= sqrt(2) eta L u gives the factor by which u grows.',
+  claims: {
+    growth: {
+      claim: 'apart >= (1 + eta*(gamma - sqrt(2)*L))^k*shift',
+      standing:
+        'derived: Let u and v be the norms of the parts of x - y along the negative and the other eigenvalues of H. Suppose that v <= u, as at the start. A step gives u+ >= (1 + eta gamma) u - a and v+ <= v + b, where a^2 + b^2 <= 2 (eta L u)^2 by smoothness. Then a + b <= 2 eta L u <= eta gamma u, so v+ <= u+. And a <= sqrt(2) eta L u gives the factor by which u grows.',
+      tightness: { 0.97: opposingCurvature },
+      mutants: {
+        '(1 + eta*gamma)^k*shift': {
+          counterexample: opposingCurvature,
+          reason: 'uses the growth factor of the quadratic part alone, without the curvature of f',
+        },
+      },
+      without: {
+        'an offset along the negative curvature': {
+          variant: { along: 1 },
+          counterexample: opposingCurvature,
+          reason: 'along a direction of positive curvature, the two runs approach each other',
+        },
+        g: {
+          counterexample: on(opposingCurvature, { g: 0.5 }),
+          claim: 'shift',
+          reason: 'the curvature of f exceeds gamma, so the point is not a saddle',
+        },
+      },
+    },
+    escape: {
+      claim: 'k <= log(apart/shift)/log(1 + eta*(gamma - sqrt(2)*L)) when k >= 1',
+      summary: 'the iterations until the runs are a given distance apart grow only logarithmically',
+      standing: 'derived: Take logarithms in the first claim.',
+      mutants: {
+        'log(apart/shift)/log(1 + eta*gamma)': {
+          counterexample: opposingCurvature,
+          reason: 'uses the growth factor of the quadratic part alone, without the curvature of f',
+        },
+      },
+    },
+  },
   proofIdea:
     'Split the difference of the runs into its part $u$ along the negative curvatures, and the rest $v$. A step ' +
     'stretches $u$ by $1 + \\eta\\gamma$ and does not stretch $v$, up to an error of $\\eta L$ times the ' +
     'difference. So $\\|u\\| \\ge \\|v\\|$ stays true, and the error is at most $\\sqrt{2}\\,\\eta L\\|u\\|$.',
-
-  tightness: { 0.97: opposingCurvature },
-  mutants: {
-    '(1 + eta*gamma)^k*shift': {
-      counterexample: opposingCurvature,
-      reason: 'uses the growth factor of the quadratic part alone, without the curvature of f',
-    },
-  },
-  without: {
-    'an offset along the negative curvature': {
-      variant: { along: 1 },
-      counterexample: opposingCurvature,
-      reason: 'along a direction of positive curvature, the two runs approach each other',
-    },
-    g: {
-      counterexample: on(opposingCurvature, { g: 0.5 }),
-      claim: 'shift',
-      reason: 'the curvature of f exceeds gamma, so the point is not a saddle',
-    },
-  },
 });

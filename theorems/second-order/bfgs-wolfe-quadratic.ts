@@ -2,6 +2,8 @@ import { on, theorem } from 'boundlab';
 import { gradientDescent, wolfeBfgs } from 'boundlab/methods';
 import { quadratic } from 'boundlab/scenarios';
 
+const WITHOUT_DIMENSION = '(kappa^(1/k) - 1)^k*kappa*Delta';
+
 export default theorem({
   title: 'BFGS with Wolfe steps on quadratics: superlinear rate',
   summary:
@@ -12,18 +14,28 @@ export default theorem({
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: wolfeBfgs({ c1: '1/4', c2: '1 - 1/(2*kappa)', M: 'L' }),
   when: 'kappa > 1',
-  claim: 'gap <= (2*(kappa^(d/k) - 1))^k*kappa*Delta when k >= 1',
-  standing: 'derived: docs/explanation/line-searches.md#bfgs-on-quadratics',
+  claims: {
+    published: {
+      claim: 'gap <= (2*(kappa^(13*d/(6*k)) - 1))^k*kappa*Delta when k >= 1',
+      standing: 'rodomanov2021new',
+      seen: 'only in the first author’s slides of March 2023, for unit steps',
+      mutants: {
+        [WITHOUT_DIMENSION]: { counterexample: fourScales(), reason: 'omits the dimension d and the factor 2' },
+      },
+    },
+    sharper: {
+      claim: 'gap <= (2*(kappa^(d/k) - 1))^k*kappa*Delta when k >= 1',
+      summary: 'with the exponent d/k in place of 13 d/(6 k)',
+      standing: 'derived: docs/explanation/line-searches.md#bfgs-on-quadratics',
+      mutants: {
+        [WITHOUT_DIMENSION]: { counterexample: fourScales(), reason: 'omits the dimension d and the factor 2' },
+      },
+    },
+  },
 
   proofIdea:
     'The line search always accepts the unit step. A step that contracts little lowers the determinant of the ' +
     'Hessian estimate by a large factor, and all these factors multiply to at most $\\kappa^d$.',
-  mutants: {
-    '(kappa^(1/k) - 1)^k*kappa*Delta': {
-      counterexample: on(quadratic({ spectrum: [0.05, 0.136, 0.368, 1], start: [3, 1, 1, 1] }), { T: 10 }),
-      reason: 'omits the dimension d and the factor 2',
-    },
-  },
   without: {
     updates: {
       method: gradientDescent({ eta: '1/L' }),
@@ -34,11 +46,15 @@ export default theorem({
   examples: valley(),
   testRanges: { T: '1..12' },
   notes:
-    'The rate for unit steps is attributed to Rodomanov and Nesterov, whose paper we have not seen. The first ' +
-    'author’s slides have the exponent 13 d/(6 k) in place of d/k. The derivation therefore uses neither statement.',
+    'The line search accepts every unit step, so the bound of Rodomanov and Nesterov applies. We have not seen ' +
+    'their paper, and the derivation of the sharper bound does not use it.',
   tier: 'core',
 });
 
+function fourScales() {
+  return on(quadratic({ spectrum: [0.05, 0.136, 0.368, 1], start: [3, 1, 1, 1] }), { T: 10 });
+}
+
 function valley() {
-  return on(quadratic({ spectrum: [1, 0.1], start: [1, 1] }), { T: 20 });
+  return on(quadratic({ spectrum: [1, 0.1], start: [1, 1] }), { T: 30 });
 }

@@ -33,6 +33,8 @@ export default theorem({
     gap: {
       claim: 'E[gap] <= start + noise when eta*L <= 1 and mu <= L',
       standing: 'bottou2018, Theorem 4.6',
+      seen: 'a conversion of the preprint',
+      differs: 'the PL inequality in place of strong convexity',
       proofSketch: [
         {
           statement: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',

@@ -6,10 +6,12 @@ export const withinOneEpoch = (theorem: string): SurveyCell => ({
   theorem,
   claim: 'uniform',
   order: 'T/n',
-  variant: 'one epoch',
-  baseline: 'SGD’s bound',
-  note: 'any bounded losses, within one epoch; every method that samples its examples has this bound, and a curve would show only the chance of drawing one example',
-  withoutCurve: 'as for SGD',
+  partial: true,
+  variant: 'bounded losses',
+  note:
+    'it says something only within one epoch; every method that samples its examples has this bound, and a curve ' +
+    'would show only the chance of drawing one example',
+  withoutCurve: 'true of any method',
 });
 
 export const overfitting = {
@@ -23,7 +25,7 @@ export const overfitting = {
 
 /** The cell of a method that is run until it reaches the minimizer. */
 export const atMinimizer: EmptyCell = {
-  reason: 'as for L-BFGS',
+  reason: 'as for any minimizer',
   source: 'bousquet2002',
-  note: 'With a penalty, the bound 1/(μn) holds for any method that finds the minimizer. The row of L-BFGS measures it.',
+  note: 'With a penalty, the bound 1/(μn) holds for any method that finds the minimizer: see the topic Generalization.',
 };

@@ -24,7 +24,10 @@ export interface RowClaim {
 
 /** A claim in a cell of the grid. */
 export interface CellClaim extends RowClaim {
-  /** The order of the bound as a formula, such as '1/√(nT)' or '(1 − ημ)^k + floor'. The letter c is a constant. */
+  /**
+   * The order of the bound in the theorem's symbols, such as '1/√(nT)' or '(1 − ημ)^k + floor'. A letter c that the
+   * theorem lacks is a constant. The overview omits what follows a comma, as in '1/√k, average regret'.
+   */
   readonly order: string;
   /**
    * Set if no exponent describes the curve. Under a 'logarithm', both sides are divided by that of the swept variable, and
@@ -33,13 +36,13 @@ export interface CellClaim extends RowClaim {
   readonly law?: 'logarithm' | 'none';
   /** In a few words, why a cell has a theorem but no curve, such as 'as for SGD'. The note explains it. */
   readonly withoutCurve?: string;
-  /** The variant of the method or the main restriction, in at most 20 characters, such as 'cubic Newton'. */
+  /** The variant of the method or the main restriction, in at most 20 characters, such as 'quadratics'. */
   readonly variant?: string;
-  /** For a bound that shows no gain from the method: what it amounts to, such as 'SGD’s bound + penalty'. */
+  /** For a bound that only inherits the order of a simpler method: the name of that row, such as 'SGD'. */
   readonly baseline?: string;
   /** For a bound of a better order than that of a simpler method: that method, such as 'GD' or 'one worker'. */
   readonly improvesOn?: string;
-  /** Marks a lemma or a special case of the class. The note says which. */
+  /** Marks a variant of the method, or other assumptions than those of the row and the column. It prints as *. */
   readonly partial?: true;
   /** Set in a strongly convex cell that repeats the claim for the PL inequality, which strong convexity implies. */
   readonly implied?: true;

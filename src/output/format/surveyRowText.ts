@@ -7,6 +7,8 @@ import { formatNumber, wrap } from '../../common/layout.js';
 import { formatDecay } from '../../engines/reproduce/rateText.js';
 import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { type MethodPosition, SETTINGS, type SurveySetting } from '../../model/definitions/surveyPosition.js';
+import type { MethodRow } from '../../model/reader/surveyRow.js';
+import { withMark } from './surveyTable.js';
 import { bold, dim, green, type Painted, red, yellow } from './table.js';
 
 const COLUMNS = Object.keys(SETTINGS) as SurveySetting[];
@@ -52,10 +54,11 @@ const HEADINGS = ['str.conv.', 'convex', 'PL', 'non-convex', 'general.', 'scalin
 const LONGEST_NAME = 15;
 
 const LEGEND = [
-  '✓ passed   ~ passed, but the bound is loose   · passed, no curve   ✗ failed',
-  'Orders in the iteration k, the length T of a run, or n workers or examples.',
-  'With +, the bound has a floor. An order that grows in k is a regret. Many',
-  'cells run a variant of the method, which the details of its row name.',
+  '✓ passed   ~ passed, but the bound is loose   · passed, no curve   ✗ failed   blank: not covered',
+  '* only for a variant of the method or under other assumptions, which the details of its row name',
+  'Upper bounds for smooth losses and suitable parameters, at iteration k or after T steps; +: a floor.',
+  'general.: test minus training loss, for n convex losses. Elsewhere n counts workers or terms.',
+  'scaling: steps needed, or the floor, against κ = L/μ, batch b, workers p or M, or what the row names',
 ];
 
 /** Formats one line for each method, with the leading term of each order. */
@@ -65,23 +68,24 @@ export function formatOverview(methods: readonly string[], results: readonly Sur
       const cell = listCells([row]).find((other) => other.setting === setting);
       if (!cell) return plain('');
       const { mark, paint } = RESULTS[judgeCell(cell, results).result];
-      return { text: `${mark} ${abridgeOrder(cell)}`, paint };
+      return { text: `${mark} ${withMark(abridgeOrder(cell), cell)}`, paint };
     });
-    const { name } = surveyRows[row];
-    return [plain(name.length > LONGEST_NAME ? name.replace(/(\w{4})\w+$/, '$1.') : name), ...cells];
+    const { name, noise } = surveyRows[row] as MethodRow;
+    const shortName = name.length > LONGEST_NAME ? name.replace(/(\w{4})\w+$/, '$1.') : name;
+    return [plain(`${shortName.padEnd(LONGEST_NAME)} ${noise}`), ...cells];
   });
-  const header = ['', ...HEADINGS].map((text) => ({ text, paint: bold }));
+  const header = ['noise'.padStart(LONGEST_NAME + 4), ...HEADINGS].map((text) => ({ text, paint: bold }));
   return [...align([header, ...rows], 1), '', ...LEGEND.map((line) => dim(line))].join('\n');
 }
 
-/** Shortens '(1 − ημ)^k + floor' to 'linear+', '1/√T + τ/T' to '1/√T', and 'ηT/n' to '1/n'. */
-function abridgeOrder({ order, setting }: GridCell): string {
-  const floor = order.endsWith(' + floor') ? '+' : '';
-  if (/\^\(?2?k|^exp/.test(order)) return `linear${floor}`;
-  if (order.startsWith('independent')) return 'const';
-  if (setting === 'generalization') return `1${order.slice(order.lastIndexOf('/'))}`;
-  const formula = order.replace(/^(regret|floor|step) | steps$/, '');
-  return setting === 'scaling' ? formula : formula.split(' + ')[0] + floor;
+/** Shortens '(1 − ημ)^k + floor' to 'linear+', '1/√T + τ/T' to '1/√T', and an inherited order to 'as SGD'. */
+export function abridgeOrder({ order, setting, baseline }: Pick<GridCell, 'order' | 'setting' | 'baseline'>): string {
+  const floor = order.includes(' + floor') ? '+' : '';
+  if (/\^\(?2?k|^exp/.test(order)) return baseline ? `as ${baseline}` : `linear${floor}`;
+  if (baseline) return `as ${baseline}${floor}`;
+  const formula = order.replace(/, .*| steps$| \+ floor/g, '');
+  const hasLeadingTerm = setting !== 'generalization' && setting !== 'scaling';
+  return (hasLeadingTerm ? formula.split(' + ')[0] : formula.replaceAll(' + ', '+')) + floor;
 }
 
 /** Says what a cell runs and shows, where that is not obvious. */
@@ -112,7 +116,7 @@ export function formatRowDetails(row: string, results: readonly SurveyLine[], wi
     [
       [surveyRows[row].name, 'order of the bound', 'measured', 'result'].map((text) => ({ text, paint: bold })),
       ...cells.map(({ cell, rate, result }) => [
-        ...[`  ${cell.setting}`, cell.order, rate ? formatMeasured(rate) : ''].map(plain),
+        ...[`  ${cell.setting}`, withMark(cell.order, cell), rate ? formatMeasured(rate) : ''].map(plain),
         { text: result, paint: RESULTS[result].paint },
       ]),
     ],

@@ -37,10 +37,11 @@ it.each([
   ['T=4096', { proved: false, maxIterations: 4096 }],
   ['workers', { proved: false, maxIterations: 4096, maxWorkers: 8 }],
   ['conjecture', { credit: 'conjecture' }],
-  ['penalty', { baseline: 'SGD’s bound + penalty' }],
+  ['as SGD', { baseline: 'SGD' }],
   ['loose', { rate: { ...rate, loose: 'the bound ends 300 times above the curve' } }],
   ['weak test', { vacuous: true }],
-  ['special case', { partial: true }],
+  ['1/k*', { partial: true }],
+  ['quadratics', { variant: 'quadratics' }],
   ['stored', { stored: true }],
 ])('shows "%s" in a cell only where it applies', (text, changes) => {
   const html = (some: object): string => cellHtml(tableWith(some).methods[0].cells[1], () => undefined);

@@ -60,7 +60,7 @@ export function Conclusions({ survey }: { readonly survey: SurveyGrid }) {
         )}
         {withoutGain > 0 && (
           <li>
-            <b>No gain:</b> in {countText(withoutGain, 'cell')}, the bound is no better than that of a simpler method.
+            <b>No gain:</b> in {countText(withoutGain, 'cell')}, the bound only inherits the order of a simpler method.
           </li>
         )}
         {failing.length > 0 && (

@@ -1,0 +1,95 @@
+/** SGD with decaying step sizes: the theorem and the experiment of each cell, and the ablation. */
+
+import { type LabeledExperiment, type MethodRow, on } from 'boundlab';
+import { stochasticGradientDescent } from 'boundlab/methods';
+import { ripples, spectralQuadraticOnBox } from 'boundlab/scenarios';
+import { noise, scaledNoise, threeScales } from './shared/problems.js';
+import { againstK, logGrid } from './shared/sweeps.js';
+
+/** The function is in scenarios/pl/ripples.ts. The noise has the total variance 1. */
+const decayingSteps: LabeledExperiment = {
+  on: on(ripples({ d: 64, kappa: 4 }), noise(1, 64), { beta: '2/mu', gamma: 'beta*L - 1' }),
+  ...againstK(8000),
+  yLabel: 'optimality gap',
+};
+
+export default {
+  name: 'SGD, decaying η',
+  group: 'Gradient methods',
+  rank: 22,
+  methods: [stochasticGradientDescent],
+  noise: 'yes',
+  rule: {
+    equations: ['x_{k+1} = x_k - \\eta_k\\, g(x_k)'],
+    explanation:
+      'The stochastic gradient $g(x)$ has the mean $\\nabla f(x)$. The step size $\\eta_k$ decays like $1/\\sqrt{k}$ ' +
+      'in the convex and the non-convex cell, and otherwise like $1/k$. The first two cells project each iterate ' +
+      'onto a convex set.',
+  },
+  cells: {
+    'strongly-convex': {
+      theorem: 'sgd/strongly-convex-distance-1-over-t',
+      order: '1/k',
+      partial: true,
+      variant: 'projected',
+      rate: {
+        on: on(spectralQuadraticOnBox({ d: 64, spread: 10, start: 0.5 }), noise(2, 64)),
+        ...againstK(2e4),
+        yLabel: 'squared distance',
+      },
+    },
+    convex: {
+      theorem: 'sgd/last-iterate-convex-sqrt-steps',
+      order: 'log k/√k',
+      partial: true,
+      variant: 'projected, Lipschitz',
+      withoutCurve: 'no experiment',
+      note: 'the last iterate, on a bounded set; the survey has no convex problem on such a set for a curve',
+    },
+    pl: {
+      theorem: 'sgd/bottou-curtis-nocedal-decaying',
+      order: '1/k',
+      rate: decayingSteps,
+    },
+    'non-convex': {
+      theorem: 'sgd/nonconvex-diminishing-steps',
+      order: 'log k/√k',
+      note: 'for step sizes that decay like 1/√k; the theorem allows any step sizes up to 1/L',
+      rate: {
+        on: on(threeScales, scaledNoise(1), { h: 1, p: 0.5, b: 0 }),
+        ...againstK(2e4),
+        yLabel: 'mean squared gradient',
+      },
+    },
+    generalization: {
+      theorem: 'stability/sgd-nonconvex-decaying-step',
+      claim: 'uniform',
+      order: 'T^q/n, q < 1',
+      partial: true,
+      withoutCurve: 'no experiment',
+      variant: 'bounded losses',
+      note: 'non-convex losses in [0, 1], step sizes c/t',
+    },
+  },
+  emptyCells: {
+    scaling: {
+      reason: 'see SGD',
+      note: 'The row of SGD varies the batch size, at a constant step size.',
+    },
+  },
+  findings: [
+    {
+      headline: 'Decaying steps need no tuning for the horizon',
+      theorem: 'sgd/bottou-curtis-nocedal-decaying',
+      label: 'decaying steps',
+      ablation: 'constant step',
+      without: 'decay',
+      ...decayingSteps,
+      note:
+        'A non-convex PL function in 64 dimensions, with noise of variance 1. The step sizes decay like 2/(μk), or ' +
+        'are constantly 0.1/L.',
+      caveat: 'The gain of the decay is that the number of iterations need not be known in advance.',
+      retune: { eta: logGrid(1e-4, 1) },
+    },
+  ],
+} satisfies MethodRow;
