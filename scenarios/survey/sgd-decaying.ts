@@ -14,7 +14,7 @@ const decayingSteps: LabeledExperiment = {
 };
 
 export default {
-  name: 'SGD, decaying η',
+  name: 'SGD (η decays)',
   group: 'Gradient methods',
   rank: 22,
   methods: [stochasticGradientDescent],

@@ -8,11 +8,11 @@ import { surveyRows } from '../survey/rows.js';
 
 /** Returns the methods for which the survey's table shows this theorem as a convergence result. */
 export const surveyMethods = (positions: readonly SurveyPosition[]): string[] =>
-  positions.flatMap((position) =>
-    'method' in position && position.setting !== 'generalization' && !position.partial && !position.implied
-      ? surveyRows[position.method].name.split(', ')
-      : [],
-  );
+  positions.flatMap((position) => {
+    if (!('method' in position) || position.setting === 'generalization' || position.order === 'can fail') return [];
+    const isShown = !position.implied && (position.principal || !position.partial);
+    return isShown ? surveyRows[position.method].name.split(', ') : [];
+  });
 
 /** Returns the names of the method of a convergence theorem, and none for any other theorem. */
 export function analyzedMethods(theorem: Theorem, positions: readonly SurveyPosition[]): string[] {

@@ -68,7 +68,7 @@ const OTHERS: Readonly<Record<string, Asked>> = {
   methods: [
     ['stochastic variance reduced gradient', /^variance-reduction\/svrg(-nonconvex-reddi)?$/],
     ['Frank-Wolfe', /^composite\/frank-wolfe$/],
-    ['conjugate gradients', /^momentum\/conjugate-gradient-(energy-norm|finite-termination|polak-ribiere)$/],
+    ['conjugate gradients', /^momentum\/conjugate-gradient-(convex|energy-norm|finite-termination|polak-ribiere)$/],
     ['sharpness aware minimization', /^sharpness\/sam-/],
     ['proximal point algorithm', /^composite\/proximal-point$/],
     ['FISTA', /^composite\/fista$/],
