@@ -130,7 +130,7 @@ it('prints the whole survey on one screen, of which the README shows a part', ()
 
 it('marks a cell as failed in the overview if only its property test fails', () => {
   const { text } = print(selectRows([]), [cell('sgd', 'pl', sublinear, { verdict: 'violated' })]);
-  expect(text).toMatch(/^SGD +yes … linear\+ +… 1\/√T\* +✗ linear\+ /m);
+  expect(text).toMatch(/^SGD +yes … linear† +… 1\/√T\* +✗ linear† /m);
 });
 
 it('prints a row of the overview when its tasks have ended, and says what a quick run omits', () => {
@@ -143,7 +143,7 @@ it('prints a row of the overview when its tasks have ended, and says what a quic
     expect(text).toMatch(/^ +noise str\.conv.*\nGD .*✓ 1\/k.*\n$/);
     report.finish(0);
   });
-  expect(text).toMatch(/^Omitted +the findings and the searches/m);
+  expect(text).toMatch(/^Omitted +comparisons of methods and searches/m);
 });
 
 it('prints 80 columns into a file', () => {

@@ -50,14 +50,15 @@ function align(rows: readonly (readonly Painted[])[], gap: number): string[] {
   );
 }
 
-const HEADINGS = ['str.conv.', 'convex', 'PL', 'non-convex', 'general.', 'scaling'];
+const HEADINGS = ['str.conv.', 'convex', 'PL', 'non-convex', 'gen. gap', 'scaling'];
 const LONGEST_NAME = 15;
 
 const LEGEND = [
-  '✓ passed   ~ passed, but the bound is loose   · passed, no curve   ✗ failed   blank: not covered',
-  '* only for a variant of the method or under other assumptions, which the details of its row name',
-  'Upper bounds for smooth losses and suitable parameters, at iteration k or after T steps; +: a floor.',
-  'general.: test minus training loss, for n convex losses. Elsewhere n counts workers or terms.',
+  '✓ tests passed   ~ passed, loose bound   · passed, no curve   ✗ failed   blank: not in boundlab',
+  '* only for a variant or under other assumptions (see the details)   † only down to a floor',
+  'Upper bounds for smooth losses and suitable parameters, at iteration k or after T steps. Most are on',
+  'f − f*, or on |∇f|² if non-convex. They do not rank the methods: a larger bound may just be weaker.',
+  'gen. gap: test minus training loss, for n convex losses. Elsewhere n counts workers or terms.',
   'scaling: steps needed, or the floor, against κ = L/μ, batch b, workers p or M, or what the row names',
 ];
 
@@ -78,9 +79,9 @@ export function formatOverview(methods: readonly string[], results: readonly Sur
   return [...align([header, ...rows], 1), '', ...LEGEND.map((line) => dim(line))].join('\n');
 }
 
-/** Shortens '(1 − ημ)^k + floor' to 'linear+', '1/√T + τ/T' to '1/√T', and an inherited order to 'as SGD'. */
+/** Shortens '(1 − ημ)^k + floor' to 'linear†', '1/√T + τ/T' to '1/√T', and an inherited order to 'as SGD'. */
 export function abridgeOrder({ order, setting, baseline }: Pick<GridCell, 'order' | 'setting' | 'baseline'>): string {
-  const floor = order.includes(' + floor') ? '+' : '';
+  const floor = order.includes(' + floor') ? '†' : '';
   if (/\^\(?2?k|^exp/.test(order)) return baseline ? `as ${baseline}` : `linear${floor}`;
   if (baseline) return `as ${baseline}${floor}`;
   const formula = order.replace(/, .*| steps$| \+ floor/g, '');
