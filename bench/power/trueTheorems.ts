@@ -66,7 +66,7 @@ export const TRUE_SET: Readonly<Record<string, TheoremSpec<Rules>>> = {
   // The factor u^(-1/3) has the mean 3/2 and the second moment 3. The variance of the gap is infinite.
   'heavy-tailed-step': {
     assumes: STRONGLY_CONVEX,
-    method: ['u ~ uniform', 'x+ = x - u^(-1/3)*∇f(x)/(2*L)'],
+    method: ['u ~ uniform^d', 'x+ = x - u^(-1/3)*∇f(x)/(2*L)'],
     claim: 'E[gap] <= (1 - 3*mu/(4*L))^k*Delta',
   },
   // Jensen's inequality for the bound on the second moment. Tight for eta = 1/L and noise of constant length.

@@ -1,7 +1,7 @@
 /** Each construct has its standard meaning in each context. Every exception is a refusal that is listed here with its reason. */
 
 import { describe, expect, it } from 'vitest';
-import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
+import { BoundlabError } from '../../src/common/errors.js';
 import { CONSTRUCTS, CONTEXTS, type Construct, type Context } from './contexts.js';
 
 type ContextName = keyof typeof CONTEXTS;
@@ -47,22 +47,6 @@ const RIGHTLY_REFUSED: readonly Refusal[] = [
   },
 ];
 
-/** The text has a standard meaning, which boundlab does not implement yet. */
-const KNOWN_LIMITATIONS: readonly Refusal[] = [
-  {
-    reason: 'a method does not store all its iterates',
-    texts: [
-      'sum_{j=1}^{k-1} |x_j|^2',
-      'sum_{j=0}^{k-1} c^(k - j)*|x_j|^2',
-      'sum_{j=0}^{k-1} sum_{i=0}^{j} |x_i|^2',
-      'min_{0<=j<k} |x_j|^2',
-      '|mean_{j<k} x_j|^2',
-      '|x_1|^2',
-    ],
-    messages: { method: 'A method can use its initial values and a fixed number of earlier iterations' },
-  },
-];
-
 const refuses = ({ texts, messages }: Refusal, text: string, context: ContextName): boolean =>
   texts.includes(text) && context in messages;
 
@@ -70,9 +54,11 @@ const constructOf = (text: string): Construct => CONSTRUCTS.find((construct) => 
 
 describe.each(EVERYWHERE)('standard values: %s', (name) => {
   const { covers, evaluate, accuracy = 1e-12 }: Context = CONTEXTS[name];
-  const exceptions = [...RIGHTLY_REFUSED, ...KNOWN_LIMITATIONS];
   for (const construct of CONSTRUCTS)
-    if (covers.includes(construct.about) && !exceptions.some((exception) => refuses(exception, construct.text, name)))
+    if (
+      covers.includes(construct.about) &&
+      !RIGHTLY_REFUSED.some((exception) => refuses(exception, construct.text, name))
+    )
       it(construct.text, () => {
         const [value, iterates] = evaluate(construct);
         const standard = construct.standard(iterates);
@@ -81,18 +67,13 @@ describe.each(EVERYWHERE)('standard values: %s', (name) => {
       });
 });
 
-describe.each([
-  ['rightly refused', RIGHTLY_REFUSED],
-  ['known limitations', KNOWN_LIMITATIONS],
-])('%s', (_, refusals) => {
-  for (const { reason, texts, messages } of refusals)
+describe('rightly refused', () => {
+  for (const { reason, texts, messages } of RIGHTLY_REFUSED)
     for (const [name, message] of Object.entries(messages))
       for (const text of texts)
         it(`${name}: ${text}, because ${reason}`, () => {
           const attempt = (): unknown => CONTEXTS[name as ContextName].evaluate(constructOf(text));
-          expect(attempt).toThrow(
-            name === 'worst case' && refusals === KNOWN_LIMITATIONS ? UnsupportedError : BoundlabError,
-          );
+          expect(attempt).toThrow(BoundlabError);
           expect(attempt).toThrow(message);
         });
 });

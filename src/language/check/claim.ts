@@ -42,7 +42,7 @@ export type Given = { readonly offset: number; readonly isOnRight: boolean } | '
 /** The sense in which a claim holds. In a claim about expectations, the sides are what is averaged. */
 export type Sense =
   | { readonly kind: 'always' }
-  | { readonly kind: 'limit' }
+  | { readonly kind: 'limit'; readonly isOfMean?: boolean }
   /** With `isLeast`, the left side is a minimum over iterations, which is taken after the expectation. */
   | {
       readonly kind: 'expectation';
@@ -259,10 +259,11 @@ class ClaimChecker {
     return comparison(expectScalar(a), operator, expectScalar(b));
   }
 
-  private limit({ left, right, over, span }: NodeOf<'binary'>): CheckedClaim {
+  private limit(node: NodeOf<'binary'>): CheckedClaim {
+    const { left, right, over, span } = node;
     const { time } = this.scope.context;
     if (time && over && over !== time.counter && over !== time.horizon) {
-      const usesCounter = allNodes(left).some((node) => bareName(node) === time.counter);
+      const usesCounter = allNodes(left).map(bareName).includes(time.counter);
       if (usesCounter || this.scope.value(over))
         fail(
           span,
@@ -271,13 +272,12 @@ class ClaimChecker {
         );
     }
     const { type } = this.scope.check(left);
+    // On a quadratic, the matrix of one step decides whether the iterates converge.
     if (type.kind === 'vector' && !isOneDimensional(type))
-      fail(
-        span,
-        'the limit of a vector is decided only on a quadratic with constant parameters, as in x -> x* <=> CONDITION',
-        'Otherwise state a rate, such as |x - x*|^2 = O(1/k).',
-      );
-    return { sense: { kind: 'limit' }, left: this.scalar(left), relation: '=', right: this.scalar(right) };
+      return { sense: { kind: 'always' }, left: this.scalar(node), relation: '<=>', right: literal(1) };
+    const side = this.scalar(left);
+    const sense = { kind: 'limit', ...(hasExpectation(side) && { isOfMean: true }) } as const;
+    return { sense, left: averaged(side), relation: '=', right: this.scalar(right) };
   }
 
   /** Tests whether all expectations are conditional on the only state of the method, and depend on no earlier value. */

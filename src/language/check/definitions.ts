@@ -206,7 +206,7 @@ export class Definitions {
 
   /** In `V(x) = |x - x_1|`, x_1 may be an iterate of the method or a coordinate of the argument. */
   private expectDistinctArguments({ parameters = [], value }: Entry): void {
-    const { time, numbersCoordinates } = this.scope.context;
+    const { time, numbersCoordinates, isIndexed } = this.scope.context;
     const isIteration = (index: Node): boolean => {
       const { symbol, offset } = offsetOf(index) ?? {};
       return symbol
@@ -215,7 +215,8 @@ export class Definitions {
     };
     const isState = (name: string): boolean => {
       const binding = this.scope.value(name);
-      return binding !== undefined && 'variables' in binding && binding.variables[0].role === 'state';
+      const role = binding && 'variables' in binding && binding.variables[0].role;
+      return role === (isIndexed ? 'definition' : 'state');
     };
     for (const node of allNodes(value as Node))
       if (

@@ -1,10 +1,10 @@
 /** Checks a random draw, or the set from which an arbitrary value is taken. */
 
 import { reference, SCALAR } from '../ir/build.js';
-import { DISTRIBUTIONS, type Domain, distributionNamed, signatureOf } from '../ir/distributions.js';
+import { DISTRIBUTIONS, type Domain, distributionNamed, drawsVector, signatureOf } from '../ir/distributions.js';
 import type { Expr, ExprOf, Type } from '../ir/nodes.js';
 import { isScalar, isVariable } from '../ir/traverse.js';
-import { type DistributionNode, type Node, nameNode } from '../syntax/ast.js';
+import { allNodes, childNodes, type DistributionNode, type Node, nameNode, replaceNodes } from '../syntax/ast.js';
 import { fail, spanText } from '../syntax/source.js';
 import { describeType, expectScalar, isColumn, typeOfSizes } from './operators.js';
 import { isSize } from './references.js';
@@ -13,13 +13,14 @@ import type { Scope } from './scope.js';
 type Named = Extract<DistributionNode, { kind: 'named' }>;
 type Draw = Pick<ExprOf<'draw'>, 'distribution' | 'args' | 'type'>;
 
-/** @param defaultType - The type of a draw from a named distribution without parameters and sizes. */
+/** @param defaultType - The type of a draw from `normal` or `sphere` without parameters and sizes. */
 export function checkDistribution(node: DistributionNode, scope: Scope, defaultType?: Type): Expr {
   const { span, arbitrary } = node;
   const sizes = node.sizes.map((size) => checkSize(size, scope));
   const type = typeOfSizes(sizes, span);
   const draw = (details: Draw): Expr => ({ op: 'draw', ...details, ...(arbitrary && { arbitrary }), span });
-  if (node.kind === 'named') return draw(checkNamed(node, scope, type, sizes.length > 0 ? type : defaultType));
+  if (node.kind === 'named')
+    return draw(checkNamed(node, scope, type, sizes.length === 0 && drawsVector(node.name) ? defaultType : type));
   const first = scope.check(node.first);
   const last = scope.check(node.last);
   const integers = (ends: readonly Expr[]): Expr => draw({ distribution: 'integers', args: ends, type });
@@ -78,14 +79,23 @@ function checkNamed(node: Named, scope: Scope, type: Type, standardType = type):
 
 /** A vector as the mean, or a multiple of the identity as the variance, makes the draw a vector. */
 function checkNormal({ args, sizes, span }: Named, scope: Scope, type: Type): Draw {
-  const [mean, variance] = args.map((arg) => scope.check(arg));
+  // `N(0, I_d)` is `N(0, I)^d`.
+  const identity = allNodes(args[1]).find((node) => node.kind === 'name' && node.name === 'I' && node.subscripts[0]);
+  const withoutSize = replaceNodes(args, (node) => (node === identity ? nameNode('I', node.span) : undefined));
+  const [mean, variance] = withoutSize.map((arg) => scope.check(arg));
+  const written =
+    identity &&
+    typeOfSizes(
+      childNodes(identity).map((size) => checkSize(size, scope)),
+      span,
+    );
   if (!isScalar(variance) && variance.type.kind !== 'identity')
     fail(
       variance.span,
       `the variance "${spanText(variance.span)}" must be a number or a multiple of I`,
       'For a covariance matrix C, multiply a standard normal vector by C^(1/2).',
     );
-  const ofParameters = isScalar(mean) ? (isScalar(variance) ? undefined : scope.context.point) : mean.type;
+  const ofParameters = isScalar(mean) ? (isScalar(variance) ? undefined : (written ?? scope.context.point)) : mean.type;
   if (ofParameters ? sizes.length > 0 && !isScalar(mean) : sizes.length === 0 && !isScalar(variance))
     fail(span, 'the size of this vector is not clear', 'Write normal(0, s^2)^d, or give a vector as the mean.');
   return { distribution: 'normal', args: [mean, variance], type: sizes.length > 0 ? type : (ofParameters ?? type) };

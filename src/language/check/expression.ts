@@ -100,7 +100,7 @@ function checkBinary({ operator, left, right, span }: NodeOf<'binary'>, scope: S
     rejectIndexAfterSum(left, right);
     const a = ifDetermined(() => scope.check(left));
     const b = ifDetermined(() => scope.check(right));
-    if (a && !isScalar(a)) rejectUnbracedIndex(left, right, operator, scope);
+    if (a && !isScalar(a)) rejectUnbracedIndex(left, right, operator);
     if (a && b) return foldOffsets(addOrSubtract(operator === '+' ? 'add' : 'subtract', a, b, span));
     // While one term has an unknown type, a vector or matrix term stands in for the sum.
     return [a, b].find((term) => term && sizesOf(term.type).length > 0) ?? abandon();
@@ -131,11 +131,11 @@ const ungroupedEnd = (node: Node): Node[] =>
   node.kind === 'binary' || node.kind === 'product' ? [node, ...ungroupedEnd(childNodes(node).at(-1)!)] : [node];
 
 /** Rejects `x_k+1` for a vector x, which is written in haste for x_{k+1}. */
-function rejectUnbracedIndex(left: Node, right: Node, operator: string, scope: Scope): void {
+function rejectUnbracedIndex(left: Node, right: Node, operator: string): void {
   const last = ungroupedEnd(left).at(-1)!;
   const index = last.kind === 'name' ? last.subscripts.at(-1) : undefined;
-  const counter = scope.context.time?.counter;
-  if (index && bareName(index) === counter && right.kind === 'number' && right.span.from === index.span.to + 1)
+  const counter = bareName(index);
+  if (index && counter && right.kind === 'number' && right.span.from === index.span.to + 1)
     fail(
       spanning(last.span, right.span),
       `it is not clear whether ${operator}${right.digits} is part of the subscript`,

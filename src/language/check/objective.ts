@@ -98,7 +98,7 @@ function listLengths(value: Node, { definitions }: ObjectiveSyntax): number[] {
 }
 
 class ObjectiveChecker {
-  private readonly scope = rootScope({ suggestions: { e: "Euler's number on its own is exp(1)." } });
+  private readonly scope = rootScope();
   private readonly x: Variable;
   private readonly definitions: Definitions;
 

@@ -2,7 +2,7 @@
 
 import { apply, oracle, SCALAR, variable } from '../ir/build.js';
 import type { Expr, ExprOf, Variable } from '../ir/nodes.js';
-import { constantIndex, contains, hasTime, isApply, isLiteral, isScalar } from '../ir/traverse.js';
+import { constantIndex, contains, hasTime, isApply, isScalar } from '../ir/traverse.js';
 import { allNodes, bareName, type Factor, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
 import { isFreeIn } from '../syntax/extent.js';
 import { isLatex } from '../syntax/lexer.js';
@@ -22,8 +22,9 @@ import {
   power,
   transpose,
 } from './operators.js';
-import { checkName, dependsOnIteration, isIteration, resolveName } from './references.js';
+import { checkName, dependsOnIteration, isEulersNumber, isIteration, resolveName } from './references.js';
 import type { Scope, Time } from './scope.js';
+import { scriptsOf } from './targets.js';
 
 interface Operand {
   readonly operator: Factor['operator'];
@@ -245,8 +246,7 @@ function checkPower(node: NodeOf<'power'>, scope: Scope, hasPartner: boolean): E
   const { base, exponent } = node;
   if (isExpectation(base, scope) || (bareName(base) === 'E' && !scope.value('E') && !scope.context.isDeclared?.('E')))
     fail(node.span, 'it is not clear whether the power is inside the expectation', 'Write E[z^2] or E[z]^2.');
-  if (bareName(base) === 'e' && !scope.value('e') && !scope.context.isDeclared?.('e'))
-    return [exponential(node, scope)];
+  if (isEulersNumber(base, scope)) return [exponential(node, scope)];
   const isT = bareName(exponent.kind === 'negate' ? exponent.operand : exponent) === 'T';
   const timed = isT && hasPartner && !scope.context.time?.hasSuperscripts ? undefined : withSuperscript(node, scope);
   if (timed) return [timed];
@@ -264,10 +264,10 @@ function checkPower(node: NodeOf<'power'>, scope: Scope, hasPartner: boolean): E
   return factors.with(-1, transpose(last, span));
 }
 
-/** Checks `e^a` where nothing declares e. In e^2, and in e^k next to x^k, it may be an error term instead. */
+/** Checks `e^a` where nothing declares e. In e^k next to x^k, it may be an error term instead. */
 function exponential({ exponent, span }: NodeOf<'power'>, scope: Scope): Expr {
   const value = checkExponent(exponent, scope);
-  if (isLiteral(value, 2) || (scope.context.time?.hasSuperscripts && isIteration(value)))
+  if (scope.context.time?.hasSuperscripts && isIteration(value))
     fail(
       span,
       "it is not clear whether e is Euler's number or a symbol that is not defined",
@@ -330,10 +330,10 @@ function isIterationAbove(
   return isParenthesized || rejectSuperscript(base, exponent, span);
 }
 
-const rejectSuperscript = (base: NodeOf<'name'>, exponent: Node, span: Span): never =>
+export const rejectSuperscript = (base: Node, exponent: Node, span: Span): never =>
   fail(
     span,
-    `it is not clear whether the superscript of ${base.name} is an iteration or an exponent`,
+    `it is not clear whether the superscript of ${scriptsOf(base)!.head.name} is an iteration or an exponent`,
     'An iteration is a subscript, and the base of such a power needs parentheses.',
     replacing(span, `${spanText(base.span)}_{${spanText(exponent.span)}}`, 'for the value in an iteration'),
     replacing(span, `(${spanText(base.span)})^{${spanText(exponent.span)}}`, 'for a power'),

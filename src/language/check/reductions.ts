@@ -31,6 +31,7 @@ import {
   replaceNodes,
 } from '../syntax/ast.js';
 import { fail, replacing, spanText } from '../syntax/source.js';
+import { integerOperands } from './integers.js';
 import { checkMinimization } from './minimization.js';
 import { describeType, expectScalar } from './operators.js';
 import { dependsOnIteration } from './references.js';
@@ -82,6 +83,10 @@ export function normOfHistory(history: Node, scope: Scope): Expr | undefined {
   return apply('sqrt', [{ ...sum, args: sum.args.with(2, square) }]);
 }
 
+/** Tests for the T/2 of a limit. The claim is computed for every T, also if a hypothesis selects the even ones. */
+const hasFraction = (expr: Expr): boolean =>
+  isApply(expr, 'divide') ? dependsOnIteration(expr) : (integerOperands(expr)?.some(hasFraction) ?? false);
+
 const isZero = (node: Node): boolean => node.kind === 'number' && Number(node.digits) === 0;
 
 /** Checks a sum, product, minimum or maximum over a range of integers. */
@@ -91,6 +96,12 @@ function checkOverRange(node: NodeOf<'reduce'>, scope: Scope): ExprOf<'reduce'> 
   const { time } = scope.context;
   const limit = (of: Limit | undefined, inward: number): Expr | undefined => {
     const value = of && expectScalar(scope.check(of.value));
+    if (value && hasFraction(value))
+      fail(
+        of.value.span,
+        'this limit need not be an integer',
+        replacing(of.value.span, `floor(${spanText(of.value.span)})`),
+      );
     return value && of.isStrict ? plus(value, inward) : value;
   };
   const lower = limit(binder.lower, 1);

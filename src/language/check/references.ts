@@ -2,7 +2,7 @@
 
 import { GREEK } from '../../common/greek.js';
 import { correctionsOfName, ownValue } from '../../common/suggestions.js';
-import { COUNTER, literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
+import { apply, COUNTER, literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
 import type { Expr, Variable } from '../ir/nodes.js';
 import { isOfRun } from '../ir/time.js';
 import {
@@ -105,10 +105,15 @@ export function resolveName(original: NameNode, scope: Scope): Resolved | undefi
  * @param superscript - The iteration, if it is written as in x^{k+1}.
  */
 export function checkName(node: NameNode, scope: Scope, superscript?: Expr): Expr {
+  if (!superscript && isEulersNumber(node, scope)) return apply('exp', [literal(1)], SCALAR, node.span);
   const resolved = resolveName(node, scope) ?? implicitName(asDeclared(node, scope), scope);
   const result = resolved ? checkResolved(resolved, scope, node.span, superscript) : checkOptimalValue(node, scope);
   return scope.context.hasScalarPoints && isOneDimensional(result.type) ? entry(result, literal(1)) : result;
 }
+
+/** Tests for an e that the theorem does not define. */
+export const isEulersNumber = (node: Node, scope: Scope): boolean =>
+  bareName(node) === 'e' && !scope.value('e') && !scope.context.isDeclared?.('e');
 
 function implicitName(node: NameNode, scope: Scope): Resolved | undefined {
   if (isOptimalValue(node) && scope.function(node.name)) return undefined;

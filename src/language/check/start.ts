@@ -17,7 +17,7 @@
  */
 
 import { allNodes, bareName, type Node, type StatementNode, ungrouped } from '../syntax/ast.js';
-import { adding, fail, isSameLine, type Span, spanText } from '../syntax/source.js';
+import { adding, fail, isSameLine, replacing, type Span, spanText } from '../syntax/source.js';
 import {
   flattened,
   nodesOfStatement,
@@ -211,7 +211,17 @@ export class Start {
     const { counter, hypotheses = [] } = this.text;
     const isOfRun = ({ sequence }: Term): boolean => terms.ofRun.includes(sequence) && sequence.spelling !== 'none';
     const mayMatter = outside.length > 0 && (hypotheses.length > 0 || terms.usesIn(outside).some(isOfRun));
-    if (!mayMatter || this.usesInitialConstant()) return 0;
+    // A constant of the initial point suggests x_0, unless a sequence such as `η_t = D/√t` has no term 0.
+    const rules = terms.sequences
+      .filter(
+        (sequence) => sequence.given.size === 0 && sequence.spelling !== 'none' && !terms.ofRun.includes(sequence),
+      )
+      .flatMap((sequence) => sequence.rules);
+    const lacksTermZero = dividesByCounter(
+      rules.flatMap(({ statement }) => operandNodes(statement)),
+      counter,
+    );
+    if (!mayMatter || (this.usesInitialConstant() && !lacksTermZero)) return 0;
 
     // Next to x+, a sum from 1 leaves out the initial point.
     const hasMarks = terms.sequences.some(({ spelling }) => spelling === 'mark');
@@ -262,6 +272,16 @@ export class Start {
       ({ sequence: { offset, given }, index }) => offset > 0 && index < offset && given.size === 0,
     );
     if (early) this.rejectComputed(early);
+    const before = computed.find(
+      ({ sequence: { given }, index }) => given.size > 0 && index < Math.min(...given.keys()),
+    );
+    if (before)
+      fail(
+        before.node.span,
+        `in the first iteration, "${spanText(before.node.span)}" is before the first term of ${before.sequence.name}`,
+        `Shift the indices in the definition of ${before.sequence.name}.`,
+        replacing(before.node.span, `${before.sequence.name}_${counter}`, 'if the first iteration uses the first term'),
+      );
     return this;
   }
 

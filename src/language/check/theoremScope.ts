@@ -8,11 +8,6 @@ import { typeOfSizes } from './operators.js';
 import { DEFAULT_NOTATION, problemScope } from './prelude.js';
 import type { Binding, Context, Scope } from './scope.js';
 
-/** Hints for symbols that papers use and that have another name here. */
-const SUGGESTIONS: Readonly<Record<string, string>> = {
-  e: "Euler's number on its own is exp(1).",
-};
-
 const declare = (scope: Scope, variables: readonly Variable[], isSequence = false): Scope => {
   for (const variable of variables) scope.declare(variable.name, { variables: [variable], isSequence });
   return scope.child();
@@ -43,11 +38,7 @@ export function runScope(declarations: RunDeclarations): Scope {
     const found = lookUp(name);
     return found ? { variables: [found] } : name === 'k' ? { value: time.now } : undefined;
   };
-  const builtIn = problemScope(
-    notation,
-    { ...context, time, fallback, suggestions: { ...SUGGESTIONS, ...context.suggestions } },
-    functions,
-  );
+  const builtIn = problemScope(notation, { ...context, time, fallback }, functions);
   // Papers write x* also if x is only the point of the gradient, as in `x_k = (y_k + z_k)/2`.
   const usual = methodVariables.get(DEFAULT_NOTATION.iterate);
   if (usual && 'variables' in usual && usual.variables[0].isPosition)
@@ -81,7 +72,7 @@ export function dataScope(declarations: readonly DataDeclaration[]): Scope {
       const axes = all.slice(0, -2).map((size) => ({ first: 1, size }));
       return variable(name, 'parameter', { axes, type: typeOfSizes(all.slice(axes.length), NOWHERE) });
     });
-  return declare(rootScope({ suggestions: { e: SUGGESTIONS.e } }), [...scalars.values(), ...arrays]);
+  return declare(rootScope(), [...scalars.values(), ...arrays]);
 }
 
 /** The scope of a theorem with a computation in code, whose outputs are known only when it runs. */

@@ -44,7 +44,7 @@ import {
   targetNodes,
 } from './targets.js';
 import { Terms } from './terms.js';
-import { rejectRedeclared, validateRule } from './validateRule.js';
+import { rejectRedeclared, rejectReset, validateRule } from './validateRule.js';
 
 /** What a theorem tells the checker of its method. */
 export interface RuleSetting {
@@ -103,6 +103,21 @@ export function checkUpdateRule({ statements: nodes, span }: RuleNode, setting: 
 
 /** The engines know these by name, so a variable with such a name gets another symbol. */
 const ENGINE_NAMES = new Set(['x', 'k', 'n', 'W', 'f', 'pi']);
+
+/** A line that gives a variable a value. */
+interface Update {
+  readonly target: Target;
+  readonly statement: StatementNode;
+}
+
+/** Tests for `m = beta*m + g`. */
+function isInPlace({ target: { name, index, offset }, statement }: Update): boolean {
+  const hasOwnValue = (node: Node): boolean =>
+    (node.kind === 'name' && node.name === name && !node.mark && node.subscripts.length === (index ? 1 : 0)) ||
+    // The v of `v = argmin_v ...` is bound.
+    (!(node.kind === 'reduce' && node.binder.variable.name === name) && childNodes(node).some(hasOwnValue));
+  return offset === undefined && statement.kind === 'assign' && hasOwnValue(statement.value);
+}
 
 class RuleChecker {
   private readonly nodes: readonly StatementNode[];
@@ -324,7 +339,7 @@ class RuleChecker {
 
   /** Creates one variable for each name on a left side, and one more if the name also occurs with a subscript. */
   private declareVariables(): void {
-    const groups = new Map<string, { target: Target; statement: StatementNode }[]>();
+    const groups = new Map<string, Update[]>();
     for (const statement of this.all)
       for (const target of targetNodes(statement).map((node) => this.counting.targets.get(node)!)) {
         const key = `${target.name}${target.index ? '_i' : ''}`;
@@ -335,6 +350,7 @@ class RuleChecker {
       if (name === this.counting.counter)
         fail(node.span, `${name} counts the iterations, and cannot be assigned`, 'Choose another name.');
       const updates = group.filter(({ target }) => target.start === undefined);
+      this.expectNoReset(updates);
       const kind = this.storageOf(updates, group.length > updates.length);
       const declared = variable(name, kind === 'local' ? 'local' : 'state', {
         axes: index ? [{ first: 1, size: reference(COUNT) }, TIME] : [TIME],
@@ -351,12 +367,23 @@ class RuleChecker {
     }
   }
 
+  /**
+   * Pseudocode has `m = 0` before its loop, and `m = beta*m + g` inside. Here both would run in every iteration. So of
+   * several lines for one variable, each must have an iteration or update the variable in place. Only an inner loop has
+   * a line that starts it.
+   */
+  private expectNoReset(updates: readonly Update[]): void {
+    if (updates.length < 2 || updates.some(({ statement }) => !this.nodes.includes(statement))) return;
+    const reset = updates.find((update) => update.target.offset === undefined && !isInPlace(update));
+    if (reset) rejectReset(reset.target.node, this.first);
+  }
+
   /** Decides from its updates whether a variable is kept between iterations. */
-  private storageOf(updates: readonly { target: Target; statement: StatementNode }[], hasInitialValue: boolean) {
+  private storageOf(updates: readonly Update[], hasInitialValue: boolean) {
     const offsetOf = ({ offset }: Target): number => (offset === undefined ? 0 : offset + this.lead);
     if (updates.length === 0) return 'state';
-    const [{ target, statement }] = updates;
-    const { name, index } = target;
+    const [{ target }] = updates;
+    const { name } = target;
     const other = updates.find(
       (update) => offsetOf(update.target) !== offsetOf(target) || ![0, 1].includes(offsetOf(update.target)),
     );
@@ -369,11 +396,7 @@ class RuleChecker {
     if (offsetOf(target) === 1) return 'state';
     const operands = this.all.flatMap(operandNodes);
     if (offsetsUsed(name, this.counting.counter, operands).some((offset) => offset < 0)) return 'shifted';
-    const hasOwnValue = (node: Node): boolean =>
-      (node.kind === 'name' && node.name === name && !node.mark && node.subscripts.length === (index ? 1 : 0)) ||
-      // The v of `v = argmin_v ...` is bound.
-      (!(node.kind === 'reduce' && node.binder.variable.name === name) && childNodes(node).some(hasOwnValue));
-    if (target.offset === undefined && statement.kind === 'assign' && hasOwnValue(statement.value)) return 'in place';
+    if (isInPlace(updates[0])) return 'in place';
     if (hasInitialValue)
       fail(
         target.node.span,

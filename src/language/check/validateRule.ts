@@ -4,6 +4,7 @@ import { COUNTER } from '../ir/build.js';
 import { GenericValues } from '../ir/genericValues.js';
 import type { Expr, Reference, Statement, UpdateRule, Variable } from '../ir/nodes.js';
 import { explicitStep, objectiveTerms } from '../ir/rewrites.js';
+import { isNonNegative } from '../ir/signs.js';
 import {
   allStatements,
   constantIndex,
@@ -15,6 +16,7 @@ import {
   isSame,
   isScalar,
   isVariable,
+  mentions,
   offsetFrom,
   references,
   shiftOf,
@@ -22,7 +24,8 @@ import {
   targetsOf,
   timeOf,
 } from '../ir/traverse.js';
-import { adding, fail, spanText } from '../syntax/source.js';
+import { bareName, type Node } from '../syntax/ast.js';
+import { adding, fail, replacing, spanText } from '../syntax/source.js';
 
 /** @throws {@link FormulaError} at the first such use. */
 export function validateRule(rule: UpdateRule): void {
@@ -35,6 +38,7 @@ export function validateRule(rule: UpdateRule): void {
   for (const part of all.flatMap(expressionsOf).flatMap((expr) => subexpressions(expr))) rejectConcave(part);
   rejectMixedCounting(steps, rule);
   rejectZeroState(steps, initial);
+  rejectMissingRecord(steps, initial);
   rejectMissingGradient(steps, initial, rule);
   rejectZeroDivisor(steps, rule);
   const condition = all.find((statement) => statement.kind === 'suppose');
@@ -65,6 +69,17 @@ export function rejectRedeclared({ statements, iterate, notation }: UpdateRule, 
         `Rename the declaration. To set an initial value, add a line such as ${name}0 = c to the method.`,
       );
   }
+}
+
+/** Rejects the left side of a line that would restart a recursion. */
+export function rejectReset(target: Node, first: number): never {
+  const name = spanText(target.span);
+  return fail(
+    target.span,
+    `this would set ${name} again in every iteration`,
+    'An initial value has the index of the start, and an intermediate value has a name of its own.',
+    bareName(target) ? replacing(target.span, `${name}_${first}`, 'for an initial value') : undefined,
+  );
 }
 
 function validateInitialValues(initial: readonly Statement[], { iterate, notation: { first } }: UpdateRule): void {
@@ -204,6 +219,26 @@ function rejectZeroState(steps: readonly Statement[], initial: readonly Statemen
         'A line of the method can give an initial value.',
         adding('method', `${initialValue} = 1`),
         adding('method', `${initialValue} = x0`),
+      );
+  }
+}
+
+/** The default 0 would be one of the values in a running minimum, or in the maximum of numbers that can be negative. */
+function rejectMissingRecord(steps: readonly Statement[], initial: readonly Statement[]): void {
+  const started = initial.flatMap(targetsOf).map(({ variable }) => variable);
+  for (const { target, value } of steps.filter((step) => step.kind === 'assign')) {
+    const { variable, span } = target;
+    if (variable.role !== 'state' || !isScalar(target) || started.includes(variable)) continue;
+    const values = new GenericValues();
+    values.set(variable, 0);
+    const isOld = (operand: Expr): boolean => mentions(operand, variable) && values.of(operand) === 0;
+    const isSelection = (part: Expr): boolean =>
+      isApply(part, 'min', '<', '<=', '>', '>=') || (isApply(part, 'max') && !isNonNegative(part));
+    if (subexpressions(value).some((part) => isSelection(part) && part.args.some(isOld)))
+      fail(
+        span,
+        `${variable.name} needs an initial value`,
+        'A line of the method can give it. For the best value so far, write min_{j<=k} f(x_j).',
       );
   }
 }

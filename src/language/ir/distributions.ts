@@ -42,3 +42,6 @@ export const distributionNamed = (name: string): NamedDistribution | undefined =
   (Object.keys(DISTRIBUTIONS) as NamedDistribution[]).find(
     (standard) => standard === name || signatureOf(standard).synonyms?.includes(name),
   );
+
+/** Tests whether a method draws a vector from a distribution that has neither parameters nor a size. */
+export const drawsVector = (name: string): boolean => ['normal', 'sphere'].includes(distributionNamed(name) ?? '');

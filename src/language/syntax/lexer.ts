@@ -21,6 +21,8 @@ export interface Token {
   /** For a word that LaTeX sets upright: whether it is the name of a function, or another word. */
   readonly upright?: 'function' | 'word';
   readonly isBold?: boolean;
+  /** Set for 𝔼, `\mathbb{E}` and `\mathrm{E}`, which are never a symbol E of the theorem. */
+  readonly isExpectation?: boolean;
 }
 
 /** Rejects the characters `from` to `to`, which are not one of the `expected` things. */
@@ -226,6 +228,7 @@ class Lexer {
   private letter(letter: string): void {
     const digits = /^\d*/.exec(this.text.slice(this.at + letter.length))![0];
     this.push('word', LETTERS[letter] + digits, letter.length + digits.length);
+    if (this.tokens.at(-1)!.text === 'E') this.change(-1, { isExpectation: true });
   }
 
   /** Reads x₀ as x_{0}, and x² as x^{2}. */
@@ -376,6 +379,7 @@ class Lexer {
 
 function inFont(word: string, font: (typeof FONTS)[string]): Partial<Token> {
   if (font === 'bold') return { isBold: true };
+  if (word === 'E' && font !== 'script' && font !== 'plain') return { isExpectation: true };
   if (font === 'script' || font === 'blackboard') return { text: letterInFont(word, font) };
   // An upright letter is the same symbol as the italic one.
   if (font === 'plain' || word.length === 1) return {};

@@ -51,7 +51,7 @@ export type Quantifier<F = Expr> =
       readonly over?: string;
     }
   | { readonly kind: 'almost-surely'; readonly delta: F; readonly surrogate: string }
-  | { readonly kind: 'limit' };
+  | { readonly kind: 'limit'; readonly isOfMean?: boolean };
 
 /** Tests whether a claim must hold for each history of the run up to the last iteration. */
 export const isConditional = ({ quantifier }: Pick<Claim, 'quantifier'>): boolean =>

@@ -167,7 +167,8 @@ function parseConditions(
         where,
         problem: `cannot infer the unit of ${symbol}`,
         source: texts.join(', '),
-        advice: 'Both sides must have the same unit, and every constant must occur in the condition.',
+        advice:
+          'Both sides must have the same unit, and every constant must occur in the condition. The number of components is n.',
       });
     return {
       symbol,

@@ -76,7 +76,7 @@ export function assemble(
     checked: checkedFormulas(context),
     reading: () => printReading(context, defaults),
     inferred: defaults.filter(isHypothesis).map(({ text }) => text),
-    unused: simulatedMethod && unusedAssumptions(context, used, conditions, simulatedMethod),
+    unused: [...unusedAssumptions(context, used, conditions, simulatedMethod), ...spec.unusedSymbols],
     problem: ownFunction?.scenario,
     estimatedConstants: ownFunction && estimatedConstants(context),
     functions: context.functions,
@@ -89,13 +89,13 @@ export function assemble(
     ...(spec.testRanges && { testRanges: testRanges(context) }),
     ...horizonFields(context, (simulatedMethod ?? system) !== undefined, claims),
     symbols: {
-      ...(simulatedMethod && inferParameterUnits(context, conditions)),
+      ...(method && inferParameterUnits(context, conditions)),
       ...unitsOf(
         context,
         used,
         conditions,
         measures,
-        (computation ?? system) !== undefined,
+        !longRunMethod && (computation ?? system) !== undefined,
         longRunMethod !== undefined,
       ),
     },
@@ -201,8 +201,9 @@ function unusedAssumptions(
   setting: Setting,
   inClaims: readonly Variable[],
   conditions: readonly Expr[],
-  method: BoundMethod,
+  method: BoundMethod | undefined,
 ): string[] {
+  if (!method) return [];
   const ranges = Object.values(setting.rules).flatMap((rule) => {
     if (rule.kind === 'formula') return [rule.formula];
     return rule.kind === 'range' ? [rule.low, rule.high] : [];
@@ -216,7 +217,7 @@ function unusedAssumptions(
   const unused = setting.assumes.filter(
     (need) => constantsOtherThanCounts(need).length > 0 && !need.symbols.some((symbol) => used.has(symbol)),
   );
-  return textsOf(unused);
+  return textsOf(unused).map((text) => `the constant of ${text}`);
 }
 
 function constantFormulas(setting: Setting, names: readonly string[]): ConstantFormulas {

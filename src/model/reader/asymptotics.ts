@@ -12,6 +12,9 @@ export const RATE = 'rate';
 /** A rate this close to 1 may be computed on either side of 1. */
 export const UNDECIDED = 1e-6;
 
+/** A rate this close to 1 is that of a threshold which the hypotheses include, as `eta <= 2/L` does. */
+export const AT_THRESHOLD = 1e-13;
+
 /** Tests whether a variable stands for `x -> x*`. */
 export const isConvergence = ({ expression }: Variable): boolean =>
   expression !== undefined && isApply(expression, 'tendsTo');
@@ -47,7 +50,8 @@ export const longRunComputation = ({ method, with: formulas }: BoundMethod, used
       const row: Record<string, number> = { [RATE]: rate };
       for (const variable of new Set(used)) {
         if (variable.symbol === RATE) roundingErrors[RATE] = rounding();
-        if (isConvergence(variable)) row[variable.symbol] = Number(isSolved());
+        if (isConvergence(variable))
+          row[variable.symbol] = Math.abs(rate - 1) < AT_THRESHOLD ? Number.NaN : Number(isSolved());
         if (varianceOf(variable)) row[variable.symbol] = variance(viewName(varianceOf(variable)!));
       }
       return row;

@@ -161,7 +161,7 @@ export class ClaimReader {
       case 'worstCase':
         return everyRun;
       case 'limit':
-        return { kind: 'limit' };
+        return sense;
       case 'expectation': {
         if (sense.isLeast) {
           const least = this.minimumOfExpectations(formulas.reindex(checked.left));

@@ -10,6 +10,7 @@ export const DEFAULTS = {
   'feasible set': 'The set of a projection is closed and convex, and contains the initial point.',
   'proximal term': 'The function of a proximal step is closed and convex.',
   sampling: 'A sampled component of a finite sum is drawn uniformly.',
+  index: 'An index such as i_k that nothing chooses is drawn uniformly and independently.',
   components: 'Functions f_i are the components of a finite sum, and a distribution of examples is uniform on them.',
   unbiased: 'A gradient with a sample, such as ∇f(x, ξ), is unbiased.',
   'bounded gradient': 'With a projection, a strongly convex function is Lipschitz only on the feasible set.',
@@ -39,7 +40,8 @@ export interface InitialTerm {
   readonly indices: readonly (number | undefined)[];
 }
 
-export const isOfMethod = ({ id }: Default): boolean => ['initial value', 'iterate', 'first index'].includes(id);
+export const isOfMethod = ({ id }: Default): boolean =>
+  ['initial value', 'iterate', 'first index', 'index'].includes(id);
 
 /** Tests for a default about the problem or the parameters. */
 export const isHypothesis = (applied: Default): boolean => !isOfMethod(applied) && applied.id !== 'horizon';

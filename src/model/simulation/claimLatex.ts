@@ -51,7 +51,7 @@ export function claimExpression(claim: Claim): Expr {
     case 'almost-surely':
       return isLikely(compare(left, right), quantifier.delta);
     case 'limit':
-      return operation('tendsTo', left, right);
+      return operation('tendsTo', quantifier.isOfMean ? statistic('expectation', left) : left, right);
   }
 }
 

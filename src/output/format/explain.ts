@@ -80,7 +80,7 @@ export const formatIncomplete = (left: number): string => `INCOMPLETE: ${plural(
 export interface ExplanationOptions {
   /** The name in the headline (default: the theorem's id). */
   readonly name?: string;
-  /** Assumptions whose constants occur in no formula. */
+  /** The constants and parameters that occur in no formula. */
   readonly unused?: readonly string[];
   /** Styles the verdict, for example with a color. */
   readonly highlight?: (label: string) => string;
@@ -137,7 +137,7 @@ export function explainFindings(verdict: Verdict, unused: readonly string[] = []
 }
 
 const unusedLines = (unused: readonly string[]): string[] =>
-  formatRows([['Unused:', ...unused.map((assumption) => `no formula has the constant of ${assumption}`)]], 2);
+  formatRows([['Unused:', ...unused.map((part) => `no formula has ${part}`)]], 2);
 
 function evidenceSections(verdict: Verdict): string[][] {
   const reasons: LabeledRow = ['Reason', ...reasonsOf(verdict)];

@@ -60,7 +60,7 @@ describe('random vectors', () => {
     ['a normal vector has the second moment d', 'proved', step(walk, 'd')],
     ['two draws cancel', NEGATIVE_NUMBER, step(['u ~ normal', 'v ~ normal', 'x+ = x + u - v'], 'd')],
     ['a draw is independent of itself', NEGATIVE_NUMBER, step(['u ~ normal', 'x+ = x + u + u'], '2*d')],
-    ['a uniform vector has mean 0', NO_SQUARES, step(['u ~ uniform', 'x+ = x + u'], 'd/12')],
+    ['a uniform vector has mean 0', NO_SQUARES, step(['u ~ uniform^d', 'x+ = x + u'], 'd/12')],
     [
       'a variance is ignored',
       'a distribution or a set with parameters',

@@ -34,7 +34,7 @@ function changeClaim(original: Theorem, name: string, { method, bound }: Change)
   });
 }
 
-const withMomentum = ['u ~ uniform', 'x+ = x - eta*g(x + a*(2*u - 1)) + 0.9*(x - x-)'];
+const withMomentum = ['u ~ uniform^d', 'x+ = x - eta*g(x + a*(2*u - 1)) + 0.9*(x - x-)'];
 const addingServer = ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j y_j if mod(k + 1, H) = 0 else y_i'];
 
 it.each<[string, string, Theorem, Change]>([

@@ -4,6 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { aboutRun, expectRejection, type Fields, readingOf, valueOnRun } from '../evaluate.js';
 
+const QUADRATIC: Fields = { assumes: ['quadratic', 'minimizer'] };
+
 describe('after the iterates with the norms 8, 4, 2 and 1, the formula', () => {
   it.each<[string, number, Fields?]>([
     ['sum_{j=0}^{k} j*|x_{k-j}|', 2 + 8 + 24],
@@ -11,9 +13,9 @@ describe('after the iterates with the norms 8, 4, 2 and 1, the formula', () => {
     ['f(x) - min(f)', 0.5],
     ['max_{z in {x_1, ..., x_k}} |z|', 4, { notation: { first: 0 } }],
     ['f(x_{argmax_{j<=k} f(x_j)})', 32],
-    ['|(2*∇²f(x))*x| + |(-∇²f(x)/5)*x|', 2.2],
+    ['|(2*∇²f(x))*x| + |(-∇²f(x)/5)*x|', 2.2, QUADRATIC],
     ["(x' - x0')*x", -7],
-    ["x'*∇²f(x)^2*x", 1],
+    ["x'*∇²f(x)^2*x", 1, QUADRATIC],
     ['square(|x_{k-1}|)', 4],
     ["(2*x')*x + (abs(x') + x')*x", 4],
     ['|sum_i ∇_i f(x)|', 1],
@@ -52,9 +54,9 @@ describe('a claim', () => {
     ['|x| <= ?_k', '|x_k| <= ?_k'],
     ['E[f(x_tau)] <= f(x0)', 'E[mean_{j=0}^{T - 1} f(x_{j + 1})] <= f(x_0)', { where: { tau: '~ 1..T' } }],
     ['Delta >= E[gap]', 'E[gap_k] <= Delta'],
-    ['sum_{j<k} E[gap_j] - f(x_0) <= 0', 'E[sum_{j=0}^{k - 1} gap_j - f(x_0)] <= 0'],
+    ['sum_{j<k} E[gap_j] - f(x_0) <= 0', 'E[(sum_{j=0}^{k - 1} gap_j) - f(x_0)] <= 0'],
     ['min_{j<=k} E[f(x_j)] - f* <= Delta', 'min_{j=0}^{k} E[f(x_j)] - f* <= Delta'],
-    ['<x, ∇²f(x)*x> >= 0', '<x_k, ∇²f(x_k)*x_k> >= 0'],
+    ['<x, ∇²f(x)*x> >= 0', '<x_k, ∇²f(x_k)*x_k> >= 0', QUADRATIC],
     ['gap <= Delta when for all j < k: gap_j > 0', 'gap_k <= Delta when for all 0 <= j <= k - 1: gap_j > 0'],
   ])('%s is read as %s', (claim, text, fields) => expect(readingOf({ claim, ...fields }).at(-1)).toBe(text));
 

@@ -243,7 +243,7 @@ it.each<[Spec, string]>([
   [{ where: ['xbar = 1/T*sum_{k=1}^{T} x_k'], claim: 'f(xbar_k) <= 1' }, 'one value for the whole run'],
   [{ claim: '|x_k^*| <= 1' }, 'do not depend on the iteration'],
   [{ claim: 'f_T^* <= 1' }, 'do not depend on the iteration'],
-  [{ claim: tex`\|x_\infty - x_k\| \le 1` }, 'is not an index'],
+  [{ claim: tex`\|x_\infty - x_k\| \le 1` }, 'an infinite index'],
   [{ claim: '|x_{1.5}| <= 1' }, 'has no entry 1.5'],
   [{ method: 'x_k = x_{k-1} - ∇f(x_{k-1})/L; S_{k+1} = S_k + f(x_k)', claim: 'f(x_k) <= S_k' }, 'x_0 or x_{-1}'],
   [{ method: 'x_{k+1} = x_k - (f_{i_k}(x_k) - f_{i_k}*)*∇f_{i_k}(x_k)' }, 'Try: add "i_k ~ 1..n" to method'],

@@ -341,14 +341,11 @@ describe('names', () => {
     [onRun('gap <= floor*floor(2.5)', { where: { floor: '3' } }), 6],
     [onFunction(HALF_SQUARE, '|∇f(x)| + gradNorm', 0, { parameters: { gradNorm: '3' } }), Math.sqrt(14) + 3],
     [onRun('gap+ <= gap', { where: { gap: 'f(x) - f*' } }), gap(2)],
+    [onRun('gap <= e^2'), Math.exp(2)],
+    [onRun('gap <= c', { where: { c: 'e' } }), Math.E],
     [onRun('gap <= e^2', { parameters: { e: '3' } }), 9],
   );
-  refuses(
-    'exp(a) for e^a',
-    onRun('gap <= e^2'),
-    onRun('gap <= c', { where: { c: 'e^2' } }),
-    onRun('gap <= gap', { method: 'x^{k+1} = x^k - 0.25*(∇f(x^k) - e^k)' }),
-  );
+  refuses('exp(a) for e^a', onRun('gap <= gap', { method: 'x^{k+1} = x^k - 0.25*(∇f(x^k) - e^k)' }));
   evaluates(
     [onData('log(4)', { 'log(w)': '7' }), 7],
     [onRun('gap <= c_1', { parameters: { c_1: '2' } }), 2],
@@ -373,9 +370,9 @@ describe('names', () => {
   refuses('"constructor" is not defined', onRun('gap <= constructor'));
   refuses('stores its step size', onRun('gap <= step'));
 
-  it('refuses the square of e in an assumption', () => {
+  it('does not take e for a constant of an assumption', () => {
     const growth = assumption({ axis: 'objective', definition: 'growth', holds: '|∇f(x)| <= e^2*G' });
-    expectRefusal(() => growth.constants, 'Write exp(a) for e^a');
+    expect(growth.constants.map(({ symbol }) => symbol)).toEqual(['G']);
   });
 });
 

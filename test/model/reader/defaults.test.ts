@@ -18,6 +18,14 @@ const EXAMPLES: Record<DefaultId, [mark: string, changes: Partial<TheoremJson>]>
   'feasible set': ['constrained', { method: PROJECTED }],
   'proximal term': ['composite', { method: 'x+ = prox(h/L, x - ∇f(x)/L)' }],
   sampling: ['finite-sum, uniform-sampling', { method: 'x_{k+1} = x_k - ∇f_{i_k}(x_k)/L', claim: IN_MEAN }],
+  index: [
+    'i_k ~ 1..n',
+    {
+      method: 'y_{k,0} = x_k; y_{k,j+1} = y_{k,j} - ∇f_{i_k}(y_{k,j})/L; x_{k+1} = y_{k,2}',
+      assumes: ['finite-sum(n)', 'smooth(L)@each'],
+      claim: 'f(x_k) <= f(x_0)',
+    },
+  ],
   components: [
     'finite-sum(n)',
     {

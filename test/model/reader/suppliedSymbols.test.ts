@@ -30,7 +30,7 @@ it('reads an entry of a record like one of a list, and says what the symbol mean
   expect(reading.at(-1)).toBe('here D is the initial distance to the minimizer');
 });
 
-it.each(['d ∈ ℝ', 'd ∈ ℝ_+', 'd = 1/2', 'd = 0', 'd = 2*L', '0 < d < 1/2', 'D ∈ ℝ', 'D = 2/L', 'kappa = mu/L'])(
+it.each(['d ∈ ℝ', 'd ∈ ℝ_+', 'd = 1/2', 'd = 0', 'd = 2*L', '0 < d < 1/2', 'D ∈ ℝ', 'gap = 2/L'])(
   'rejects %s, which reads like a declaration',
   (text) => {
     expect(() => define({ where: [text] })).toThrow('cannot be declared again');
@@ -71,6 +71,6 @@ it.each(['i ~ 1..n; x+ = x - ∇f_i(x)/L', 'i_k ~ 1..n; x_{k+1} = x_k - 1/L*∇f
   (method) => {
     const assumes = ['strongly-convex(mu)', 'smooth(L)@each', 'finite-sum(n)'];
     const { theorem } = define({ assumes, method, claim: 'E[f(x_k) - f*] <= L*D^2' });
-    expect(theorem.unused).toEqual(['strongly-convex(mu)']);
+    expect(theorem.unused).toEqual(['the constant of strongly-convex(mu)']);
   },
 );

@@ -16,14 +16,14 @@ export const lpfSgd = method({
 
 /**
  * SmoothOut: SGD with the gradient at a point that is uniform in a cube around the iterate.
- * Update: `u ~ uniform`; `x+ = x - eta*g(x + a*(2*u - 1))`.
+ * Update: `u ~ uniform^d`; `x+ = x - eta*g(x + a*(2*u - 1))`.
  * Parameters: `eta` (step size), `a` (largest perturbation of a coordinate).
  *
  * @see Wen et al. (2018), arXiv:1805.07898.
  */
 export const smoothOut = method({
   title: 'SmoothOut',
-  steps: ['u ~ uniform', 'x+ = x - eta*g(x + a*(2*u - 1))'],
+  steps: ['u ~ uniform^d', 'x+ = x - eta*g(x + a*(2*u - 1))'],
 });
 
 /**

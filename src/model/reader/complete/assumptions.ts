@@ -173,7 +173,7 @@ export class Constants {
       fail(
         formula.span,
         `this formula does not determine ${second ? `both ${unknown} and ${second}` : unknown}`,
-        `Give the constant a symbol of its own, or state the range of ${second ?? unknown}.`,
+        'Write one symbol for the whole constant, here and in the claim.',
       );
     this.names.add(name).add(unknown ?? name);
     return name;

@@ -16,7 +16,7 @@ import {
   type SetNode,
   ungrouped,
 } from '../../../language/syntax/ast.js';
-import { fail, replacing, type Span, spanText } from '../../../language/syntax/source.js';
+import { fail, type Span, spanText } from '../../../language/syntax/source.js';
 import type { FreeSymbol, WrittenCondition } from '../theoremSpec.js';
 import type { Equations, RelationSetting } from './equations.js';
 import { numberedTerm } from './initialParameters.js';
@@ -224,14 +224,6 @@ export class Conditions {
   /** Rejects what can only be recognized when all free symbols are known. */
   private expectUnambiguous(relation: Relation): void {
     const { left, span } = relation;
-    const name = bareName(left);
-    if (relation.kind === 'equation' && name?.length === 2 && [...name].every((factor) => this.symbols.has(factor)))
-      fail(
-        left.span,
-        'it is not clear whether this is a product or a new symbol',
-        'A product needs a *.',
-        replacing(left.span, [...name].join('*'), 'for the product'),
-      );
     if (relation.kind !== 'member' || relation.set.kind !== 'named' || !this.setting.notation) return;
     const { set } = relation;
     if (set.isDomain || (NUMBER_SETS.includes(set.name) && set.sizes.length === 0)) return;

@@ -60,6 +60,8 @@ interface Use {
 }
 
 const RELATIONS = ['=', '<=', '<', '>', '>=', 'in'];
+const OPENING = [...'([{⟨', '\\begin'];
+const CLOSING = [...')]}⟩', '\\end'];
 
 function usesIn(source: Source): Use[] {
   const tokens = tokenize(source, true);
@@ -67,13 +69,13 @@ function usesIn(source: Source): Use[] {
   let target: Use | undefined;
   let depth = 0;
   for (const [i, token] of tokens.entries()) {
-    depth += Number('([{⟨'.includes(token.text)) - Number(')]}⟩'.includes(token.text));
-    if (token.text === ';' || (token.text === ',' && depth === 0)) target = undefined;
-    if (token.is !== 'word' || isSubscriptOfNabla(tokens, i)) continue;
+    depth += Number(OPENING.includes(token.text)) - Number(CLOSING.includes(token.text));
+    if ([';', ','].includes(token.text) && depth === 0) target = undefined;
+    if (token.is !== 'word' || token.isExpectation || isSubscriptOfNabla(tokens, i)) continue;
     const next = tokens[i + 1]?.text;
     const script = tokens[i + (tokens[i + 2]?.text === '{' ? 3 : 2)];
     const isPower = next === '^' && script?.is === 'number' && Number(script.text) > 1;
-    const isTarget = i === 0 || tokens[i - 1].text === ';';
+    const isTarget = i === 0 || (tokens[i - 1].text === ';' && depth === 0);
     const isFunction = ['∇', '∂'].includes(tokens[i - 1]?.text) || (next === "'" && tokens[i + 2]?.text === '(');
     const isBare = isPower || (next !== '_' && next !== '^');
     const isWholeSide = tokens[i - 1]?.text === '=' && [undefined, ';', ',', ...RELATIONS].includes(next);

@@ -5,8 +5,8 @@ import { flattened, offsetOf, scriptsOf, targetNodes } from '../../../language/c
 import type { UpdateRule } from '../../../language/ir/nodes.js';
 import { allStatements, expressionsOf } from '../../../language/ir/traverse.js';
 import { type Node, nameNode, replaceNodes, type StatementNode } from '../../../language/syntax/ast.js';
-import { fail, spanText } from '../../../language/syntax/source.js';
-import { namesIn, pointsOfOracles, steppedSymbols, unusedName } from '../system/trees.js';
+import { adding, fail, replacing, spanText } from '../../../language/syntax/source.js';
+import { namesIn, nodesIn, pointsOfOracles, steppedSymbols, unusedName } from '../system/trees.js';
 import { headOf, isEquation, isPointMembership, linksOf, type Relation, sidesOf, statementOf } from './relations.js';
 
 export interface InitialParameter {
@@ -108,11 +108,18 @@ export function expectNoLimitedTerm(relations: readonly Relation[], names: reado
   for (const relation of relations) {
     const sides = relation.kind === 'inequality' ? sidesOf(relation) : [];
     const term = sides.find((side) => side.kind === 'name' && names.includes(side.name) && numberedTerm(side));
+    const name = unusedName([...'cbaq'], nodesIn(relations));
     if (term)
       fail(
         relation.span,
         `a limit on ${spanText(term.span)} is not supported`,
-        'Only an initial value without an equation or a set can have limits. A condition on the run follows the claim, after "when".',
+        'To limit an initial value, set it to a new symbol, and limit that. A condition on the run follows the claim, after "when".',
+        {
+          edits: [replacing(term.span, name), adding('method', `${spanText(term.span)} = ${name}`)].flatMap(
+            ({ edits }) => edits,
+          ),
+          condition: 'for an initial value',
+        },
       );
   }
 }

@@ -12,6 +12,7 @@
  * `eta_k <= eta`. A second symbol with any other letter of the theorem must at least be used.
  */
 
+import { rejectSuperscript } from '../../../language/check/products.js';
 import { labelledName, spellings, splitIndexSuffix } from '../../../language/check/references.js';
 import { flattened, nodesOfStatement, operandNodes, targetNodes } from '../../../language/check/targets.js';
 import { isQuery } from '../../../language/ir/traverse.js';
@@ -23,11 +24,13 @@ import type { ConfiguredMethod } from '../../definitions/method.js';
 import { subjectsOf } from '../system/indices.js';
 import { whereRelations } from '../system/text.js';
 import { namesIn, nodesIn } from '../system/trees.js';
+import { expectNoAmbiguity } from './ambiguities.js';
 import { baseOf } from './distinctSymbols.js';
 import { partsOf } from './implied.js';
 import { constantsOf } from './parse.js';
 import type { Relation } from './relations.js';
-import { headOf, isEquation } from './relations.js';
+import { headOf, isEquation, sidesOf } from './relations.js';
+import { symbolOf, symbolsIn } from './scalars.js';
 import type { SortedTheorem } from './sort.js';
 import { claimNodes, formulaSources, sourcesOf } from './trees.js';
 
@@ -73,11 +76,32 @@ export function symbolsBehind(
 
 /** @throws {@link FormulaError} at the second meaning of a letter. */
 export function expectOneMeaning(sorted: SortedTheorem): void {
-  if (sorted.parsed.subject === 'data') return;
   const text = writtenText(sorted);
+  expectNoAmbiguity(sorted, text);
+  if (sorted.parsed.subject === 'data') return;
   expectRelatedSymbols(sorted, text);
   expectIndexKept(sorted);
   expectNoOracleName(sorted, text.relations);
+}
+
+/** Returns the γ of `γ <= 1/L` if no other formula has it, as it has the η that was meant. */
+export function unusedSymbols(sorted: SortedTheorem): string[] {
+  const { method, ofLibrary, relations, claims } = writtenText(sorted);
+  const used = [...method, ...ofLibrary, ...claims].flatMap((node) => [headOf(node), symbolOf(node)]);
+  const isOnlyLimited = (name: string): boolean =>
+    relations.every((relation) => {
+      const sides = sidesOf(relation).filter((side) => symbolsIn(side).includes(name));
+      const others = sidesOf(relation).flatMap(symbolsIn);
+      return (
+        sides.length === 0 ||
+        (!isEquation(relation) && !others.some((other) => other !== name && sorted.conditions.symbols.has(other)))
+      );
+    });
+  const written = relations.flatMap(sidesOf).map(symbolOf);
+  const constants = sorted.given.flatMap(constantsOf);
+  return [...sorted.conditions.symbols.keys()]
+    .filter((name) => written.includes(name) && ![...used, ...constants].includes(name) && isOnlyLimited(name))
+    .map((name) => `${name}, other than its limits`);
 }
 
 function expectRelatedSymbols(
@@ -151,6 +175,10 @@ const rejectUnrelated = ({ span, subscripts }: NameNode, other: string): never =
 /** Without `eta_k = eta`, a hypothesis on eta is none on eta_k. */
 function expectIndexKept({ parsed, equations, conditions }: SortedTheorem): void {
   const limits = conditions.formulas.flatMap(({ node }) => allNodes(node));
+  // The method cannot have the α^k of `0 < α^k <= 1/L`.
+  for (const node of limits)
+    if (node.kind === 'power' && node.exponent.kind !== 'group' && equations.parameterOf(node)?.time)
+      rejectSuperscript(node.base, node.exponent, node.span);
   const defined = parsed.relations.filter(isEquation).map(({ left }) => left);
   for (const term of namesIn([...parsed.lines.nodes, ...limits])) {
     const { name, subscripts, span } = term;

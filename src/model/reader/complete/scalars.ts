@@ -39,8 +39,8 @@ export function symbolsIn(node: Node): string[] {
   const labels = new Set(
     allNodes(node).flatMap((part) => (part.kind === 'name' && symbolOf(part) ? part.subscripts : [])),
   );
-  // The e of e^a is Euler's number, unless a hypothesis defines it.
-  for (const part of allNodes(node)) if (part.kind === 'power' && bareName(part.base) === 'e') labels.add(part.base);
+  // Within a formula, e is Euler's number unless a hypothesis defines it.
+  for (const part of allNodes(node).slice(1)) if (bareName(part) === 'e') labels.add(part);
   const names = allNodes(node).flatMap((part) => {
     if (part.kind === 'call' || part.kind === 'bracket')
       return isScalarFunction(part.callee.name) || isGradientEntry(part) ? [] : part.callee;

@@ -10,7 +10,16 @@ import { literal, POINT, variable } from '../../../language/ir/build.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import { withoutRows } from '../../../language/ir/rewrites.js';
 import { contains, isApply, isLiteral, isQuery, isScalar } from '../../../language/ir/traverse.js';
-import { allNodes, bareName, childNodes, type Node, type NodeOf, ungrouped } from '../../../language/syntax/ast.js';
+import {
+  allNodes,
+  bareName,
+  childNodes,
+  type Node,
+  type NodeOf,
+  nameNode,
+  replaceNodes,
+  ungrouped,
+} from '../../../language/syntax/ast.js';
 import { fail, replacing, type Span, spanText } from '../../../language/syntax/source.js';
 import { isCondition } from '../../problems/assumption.js';
 import { inStandardForm } from '../libraryQuantities.js';
@@ -146,7 +155,16 @@ class AssumptionReader {
       right: relation.right,
       span,
     } as const;
-    const closed = new ClosedFormula(written, this.symbols.vocabulary(relation, entry, this.hasNoise), help);
+    // The standard name of the number of components is n.
+    const counted = replaceNodes(written, (node) =>
+      bareName(node) === this.count ? nameNode('n', node.span) : undefined,
+    );
+    const hasOwnN = symbolsIn(written).includes('n');
+    const closed = new ClosedFormula(
+      hasOwnN ? written : counted,
+      this.symbols.vocabulary(relation, entry, this.hasNoise),
+      help,
+    );
     const set = this.consumeQuantifiers(relation, entry, closed);
 
     const isOnSpace = operator === '<=' && !closed.isOfCall && (set ?? 'Reals') === 'Reals';
@@ -206,10 +224,14 @@ class AssumptionReader {
   /** Tests for `i = 1..n`. */
   private coversComponents(range: Relation): boolean {
     if (range.kind !== 'member' || range.set.kind !== 'integers') return false;
+    return offsetOf(range.set.first)?.offset === 1 && bareName(range.set.last) === this.count;
+  }
+
+  private get count(): string {
     const [count = 'n'] = this.parsed.assumptions.flatMap((assumption) =>
       typeof assumption !== 'string' && assumption.name === 'finite-sum' ? assumption.constants.map(printed) : [],
     );
-    return offsetOf(range.set.first)?.offset === 1 && bareName(range.set.last) === count;
+    return count;
   }
 
   /** Tests for another link of the same chain, another moment, or a limit such as `mu > 0` on a constant of the formula. */

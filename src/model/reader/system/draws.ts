@@ -12,7 +12,9 @@ import {
   ungrouped,
 } from '../../../language/syntax/ast.js';
 import { fail } from '../../../language/syntax/source.js';
-import { comparison, numeral } from '../complete/relations.js';
+import { componentIndices } from '../complete/componentCount.js';
+import { comparison, headOf, numeral, parseRelations } from '../complete/relations.js';
+import { subjectsOf } from './indices.js';
 import { type Entry, indexSymbol, type SystemText, sourceOf, targetOf } from './text.js';
 import { mapChildren, nodesIn, substituteName, unusedName } from './trees.js';
 
@@ -67,6 +69,27 @@ export function drawCoins(text: SystemText, counter: string): void {
         ]
       : [entry],
   );
+}
+
+/** Adds the line `i_k ~ 1..n` for each `∇f_{i_k}` whose index nothing chooses. Returns the texts of these lines. */
+export function drawComponents(
+  text: SystemText,
+  objectives: readonly string[],
+  counter: string,
+  count: string,
+): string[] {
+  const chosen = text.entries.flatMap(subjectsOf).map(headOf);
+  const lines = new Map<string, string>();
+  for (const index of componentIndices(nodesIn(text.lines.filter(({ isOfMethod }) => isOfMethod)), objectives)) {
+    if (index.kind !== 'name' || chosen.includes(index.name) || text.numbers.has(index.name)) continue;
+    const symbols = index.subscripts.map(indexSymbol);
+    if (symbols.includes(counter) && !symbols.includes(undefined))
+      lines.set(index.name, `${index.name}_${symbols.length > 1 ? `{${symbols.join(', ')}}` : counter} ~ 1..${count}`);
+  }
+  const { where } = text.entries[0].span.source;
+  const draws = [...lines.values()].flatMap((line) => parseRelations({ text: line, where }));
+  text.entries = [...draws.map((draw) => ({ ...draw, isOfMethod: true })), ...text.entries];
+  return [...lines.values()];
 }
 
 /** Returns the length of the list of indices that a relation draws or chooses. */

@@ -23,7 +23,7 @@ import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { isListedFamily, nodesIn, steppedSymbols } from './trees.js';
 
 /** The distributions of the vectors that an update rule can draw. */
-export const VECTOR_DRAWS = ['normal', 'uniform', 'exponential', 'signs'];
+const VECTOR_DRAWS = ['normal', 'uniform', 'exponential', 'signs'];
 
 export const isOfNetwork = (assumption: Property | string): boolean =>
   typeof assumption !== 'string' && ownValue(library, assumption.name)?.axis === 'network';

@@ -3,8 +3,9 @@
  * compiler turns the formulas of a theorem (its IR) into `Code`: closures that operate on the memory of one run.
  */
 
+import { FormulaError } from '../../../common/errors.js';
 import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { fail, spanText } from '../../../language/syntax/source.js';
+import { factsAt, spanText } from '../../../language/syntax/source.js';
 import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
 import type { Builder } from './builder.js';
 import type { Code } from './frame.js';
@@ -30,7 +31,10 @@ export interface Compiler {
   write(expr: Expr, out: Code<Vector>, level?: number): void;
 }
 
+/** A formula has a meaning, but no code for an update rule computes it. */
+export class CompileError extends FormulaError {}
+
 /** Rejects a construct that has a meaning, but that the simulation cannot run. */
 export function unsupported(expr: Expr, hint?: string): never {
-  return fail(expr.span, `"${spanText(expr.span)}" is not supported here`, hint);
+  throw new CompileError(factsAt(expr.span, `"${spanText(expr.span)}" is not supported here`, hint));
 }

@@ -73,6 +73,7 @@ const CHANGES: readonly [kind: string, RegExp, (match: RegExpExecArray, counter:
       ...(/\bi\b|_i\b/.test(input) ? [', i = 2..n', ', i = 1..2'] : []),
     ],
   ],
+  ['product', /(?<=\p{L})\*(?=\p{L})/gu, () => ['']],
   ['deletion', /^.+$/g, () => ['']],
 ];
 

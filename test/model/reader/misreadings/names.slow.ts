@@ -21,6 +21,12 @@ const ROLES: Readonly<Record<string, readonly [method: string, where: string[], 
   period: ['x_{k+1} = x_k - ∇f(x_k)/(L*(1 + mod(k, Q)))', ['Q ∈ ℕ']],
   'inner length': ['y_{k,0} = x_k; y_{k,j+1} = y_{k,j} - ∇f(y_{k,j})/L; x_{k+1} = y_{k,Q}', ['Q ∈ ℕ']],
   'number of rounds': ['y = x; Q times: y = y - ∇f(y)/L; x+ = y', ['Q ∈ ℕ']],
+  'number next to an expectation': [
+    'x+ = x - ∇f(x)/(Q*L)',
+    ['Q ∈ ℕ'],
+    '\\mathbb{E}\\|x_k - x^*\\|^2 \\le \\mathbb{E}(f(x_0) - f^*)/ Q',
+  ],
+  'sequence next to an exponential': ['x+ = x - ∇f(x)/L', ['Q_k = f(x_k) - f*'], 'Q_k \\le e^{-k/2} Q_0'],
   'summation index': ['y_{k,0} = x_k; y_{k,j+1} = y_{k,j} - ∇f(y_{k,j})/L; x_{k+1} = mean_{Q=1}^{3} y_{k,Q}', []],
 };
 

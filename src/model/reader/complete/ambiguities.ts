@@ -1,0 +1,230 @@
+/**
+ * Rejects a spelling that has two meanings, in update rules and systems alike:
+ *
+ *     T = KR                               KR would be a new symbol, next to K and R
+ *     e^{-k}, with e_k = f(x_k) - f*       the exponential would be a power of e_k
+ *     x+ = x - ∇f(x)/L + e                 the error would be Euler's number
+ *     s ~ normal;  x+ = x - s*∇f(x)        each coordinate would get its own step size
+ *     u ~ uniform; x+ = x + u              all coordinates would get the same noise
+ */
+
+import { GREEK } from '../../../common/greek.js';
+import { flattened, nodesOfStatement, offsetOf, targetNodes } from '../../../language/check/targets.js';
+import { isScalarFunction } from '../../../language/ir/functions.js';
+import type { Expr, UpdateRule } from '../../../language/ir/nodes.js';
+import { allStatements, isApply, isScalar } from '../../../language/ir/traverse.js';
+import {
+  allNodes,
+  bareName,
+  childNodes,
+  type NameNode,
+  type Node,
+  structureOf,
+  ungrouped,
+} from '../../../language/syntax/ast.js';
+import { parseClaim } from '../../../language/syntax/parser.js';
+import { expectWholeSet } from '../../../language/syntax/sets.js';
+import { adding, fail, replacing, spanText } from '../../../language/syntax/source.js';
+import { parseStatements } from '../../../language/syntax/statements.js';
+import type { FieldName } from '../subject.js';
+import { namesIn, nodesIn } from '../system/trees.js';
+import type { Rules, TheoremSpec } from '../theoremSpec.js';
+import { consequencesOf } from './assumptions.js';
+import { partsOf } from './implied.js';
+import type { WrittenText } from './letters.js';
+import { isDefined } from './openSymbols.js';
+import { constantsOf } from './parse.js';
+import { headOf, sidesOf } from './relations.js';
+import type { SortedTheorem } from './sort.js';
+import { claimNodes, formulaSources } from './trees.js';
+
+/**
+ * Rejects what neither reader may interpret, before one of them is chosen.
+ *
+ * @throws {@link FormulaError} at an infinite index, or at a point in the set of minimizers.
+ */
+export function expectReadable(spec: TheoremSpec<Rules>, at: FieldName): void {
+  if (!spec.method) return;
+  const { method, where, claims } = formulaSources(spec, at);
+  const statements = flattened([...method, ...where].flatMap(parseStatements));
+  const ofClaims = claims
+    .map(parseClaim)
+    .flatMap(claimNodes)
+    .flatMap((claim) => allNodes(claim));
+  for (const node of [...statements.flatMap(nodesOfStatement), ...ofClaims]) {
+    if (node.kind === 'member' && node.set.kind === 'named' && node.set.sizes.map(bareName).includes('*'))
+      expectWholeSet(node);
+    const indices = node.kind === 'reduce' ? [node.binder.upper?.value] : node.kind === 'name' ? node.subscripts : [];
+    const infinite = indices.find((index) => index && bareName(ungrouped(index)) === 'Infinity');
+    if (infinite && (node.kind === 'reduce' || statements.flatMap(targetNodes).map(headOf).includes(headOf(node))))
+      fail(
+        infinite.span,
+        `an infinite ${node.kind === 'reduce' ? 'range' : 'index'} is not supported`,
+        'A range that ends at the horizon is tested for every horizon.',
+        replacing(infinite.span, ` ${spec.notation?.horizon ?? 'T'}`, 'which is tested for every horizon'),
+      );
+  }
+}
+
+/** @throws {@link FormulaError} at the first such spelling. */
+export function expectNoAmbiguity(sorted: SortedTheorem, text: WrittenText): void {
+  const nodes = [...text.ofLibrary, ...text.method, ...nodesIn(text.relations), ...text.claims];
+  expectNoProduct(sorted, namesIn(nodes));
+  if (isDefined(sorted, 'e')) expectOwnLetterE(sorted, text, nodes);
+  else for (const line of text.statements) if (line.kind === 'assign') expectNoTermE(line.value);
+  const mean = nodes.find((node) => node.kind === 'conditionalMean' && isWrittenAsFactor(node));
+  if (mean && isDefined(sorted, 'E'))
+    fail(
+      mean.span,
+      'it is not clear whether this E is your symbol or an expectation',
+      'Write a * or brackets after it.',
+    );
+  if (!sorted.rule) return;
+  expectSizesOfDraws(sorted.rule, text);
+  expectOneSubgradient(sorted, text);
+}
+
+/** The oracles return one subgradient for each point, but `u ∈ ∂f(x); v ∈ ∂f(x)` allows two. */
+function expectOneSubgradient({ assumptions }: SortedTheorem, { statements }: WrittenText): void {
+  if (consequencesOf(assumptions.filter((assumption) => typeof assumption !== 'string')).has('smooth')) return;
+  const gradients = statements.flatMap((line) =>
+    line.kind === 'assign' && line.value.kind === 'derivative' && line.value.args.length === 1 ? line.value : [],
+  );
+  const texts = gradients.map(structureOf);
+  const second = gradients.find((_, i) => texts.indexOf(texts[i]) < i);
+  if (second)
+    fail(
+      second.span,
+      'two subgradients at the same point are not supported',
+      'If they are equal, use the first one again.',
+    );
+}
+
+/** Tests for the `E_t z` of LaTeX, which has neither brackets nor a font. */
+const isWrittenAsFactor = ({ span }: Node): boolean => spanText(span).startsWith('E') && !spanText(span).endsWith(']');
+
+/** Splits `etaL` into some symbols. Returns undefined if a part remains. */
+function factorsOf(word: string, symbols: readonly string[]): string[] | undefined {
+  if (word === '') return [];
+  for (const symbol of symbols.filter((other) => word.startsWith(other))) {
+    const others = factorsOf(word.slice(symbol.length), symbols);
+    if (others) return [symbol, ...others];
+  }
+  return undefined;
+}
+
+function expectNoProduct(sorted: SortedTheorem, names: readonly NameNode[]): void {
+  const { parsed, given, conditions, equations, system, rule } = sorted;
+  const defined = system?.definitions.flatMap(({ key }) => bareName(key) ?? []) ?? [];
+  const declared = [...conditions.symbols.keys(), ...Object.keys(equations.definitions), ...defined];
+  const written = names.flatMap((node) => bareName(node) ?? []).filter((name) => isDefined(sorted, name));
+  const ofMethod = rule?.parameters.map(({ name }) => name) ?? [];
+  const numbers = [...written, ...declared, ...ofMethod, ...given.flatMap(constantsOf)];
+  const symbols = numbers.filter((name) => !parsed.variables.has(name) && name !== parsed.roles.objective);
+  for (const { name, span } of names) {
+    if (!declared.includes(name) || Object.hasOwn(GREEK, name) || !spanText(span).startsWith(name)) continue;
+    const factors = factorsOf(
+      name,
+      symbols.filter((other) => other !== name),
+    );
+    if (factors)
+      fail(
+        span,
+        'it is not clear whether this is a product or a new symbol',
+        'Outside LaTeX, a product needs a *. A new symbol needs another name.',
+        replacing({ ...span, to: span.from + name.length }, `(${factors.join('*')})`, 'for the product'),
+      );
+  }
+}
+
+/** An undefined e is Euler's number. A method can have that in a divisor, a power or a function of numbers. */
+function expectNoTermE(node: Node): void {
+  if (bareName(node) === 'e')
+    fail(
+      node.span,
+      'the symbol "e" is not defined',
+      'Define a vector in the method, or state the range of a number under `where`.',
+      replacing(node.span, 'exp(1)', "for Euler's number"),
+    );
+  if (node.kind === 'power' || (node.kind === 'call' && isScalarFunction(node.callee.name))) return;
+  const divisors = node.kind === 'product' ? node.factors.filter(({ operator }) => operator === '/') : [];
+  for (const child of childNodes(node)) if (!divisors.some(({ operand }) => operand === child)) expectNoTermE(child);
+}
+
+/** Rejects an e that looks like Euler's number, although the theorem has its own. */
+function expectOwnLetterE(
+  { parsed, conditions }: SortedTheorem,
+  { relations }: WrittenText,
+  nodes: readonly Node[],
+): void {
+  const uses = namesIn(nodes).filter(({ name }) => name === 'e');
+  const isSequence = parsed.variables.has('e') || uses.some(({ subscripts }) => subscripts.length > 0);
+  const power = nodes.find((node) => node.kind === 'power' && bareName(node.base) === 'e' && !offsetOf(node.exponent));
+  if (power && isSequence)
+    fail(power.span, 'it is not clear whether this e is your sequence', 'Write exp(...), or a term with its index.');
+  // `T >= e` would declare a parameter.
+  const limits = relations.filter((relation) => relation.kind === 'inequality' && headOf(relation.left) === 'e');
+  const hasRange = relations.some(
+    (relation) =>
+      sidesOf(relation).map(bareName).includes('e') &&
+      sidesOf(relation).some((side) => offsetOf(side) && !bareName(side)),
+  );
+  if (conditions.symbols.has('e') && !isSequence && limits.length > 0 && !hasRange)
+    fail(
+      limits[0].left.span,
+      "it is not clear whether e is a parameter or Euler's number",
+      adding('where', 'e > 0', 'for a parameter'),
+      replacing(limits[0].left.span, 'exp(1)', "for Euler's number"),
+    );
+}
+
+/** Without a size, `normal` and `sphere` give a vector, and every other distribution a number. */
+function expectSizesOfDraws(rule: UpdateRule, { statements, method }: WrittenText): void {
+  const lines = allStatements(rule.statements).filter((line) => line.kind === 'assign');
+  const parts = partsOf(rule);
+  const isEntrywise = ({ args: [, { span }] }: Expr): boolean =>
+    method.some(
+      (node) =>
+        node.kind === 'product' &&
+        node.factors.some(({ operator, operand }) => operator === '⊙' && operand.span.to === span.to),
+    );
+  for (const line of statements) {
+    if (line.kind !== 'draw' || line.distribution.kind !== 'named') continue;
+    const { name, args, sizes, span } = line.distribution;
+    if (args.length + sizes.length > 0) continue;
+
+    // Find the values that are computed from this draw and from numbers.
+    const random = new Set([headOf(line.target)]);
+    const isRandom = (expr: Expr): boolean =>
+      expr.op === 'variable'
+        ? random.has(expr.variable.name)
+        : ['apply', 'fill'].includes(expr.op) && expr.args.some(isRandom) && !expr.args.some(isOtherVector);
+    const isOtherVector = (expr: Expr): boolean => !isNumber(expr) && !isRandom(expr);
+    for (const { target, value } of [...lines, ...lines]) if (isRandom(value)) random.add(target.variable.name);
+
+    const isUnclear = (part: Expr): boolean =>
+      part.args.some(isOtherVector) &&
+      part.args.some((arg) =>
+        isRandom(arg) && isNumber(arg)
+          ? isApply(part, 'add', 'subtract')
+          : isRandom(arg) && isApply(part, 'multiply') && !isEntrywise(part),
+      );
+    if (parts.some(isUnclear))
+      fail(
+        span,
+        'it is not clear whether this draws a number, or one for each coordinate',
+        'A number is written with its parameters, as in uniform(0, 1) or {-1, 1}, and a vector with its size.',
+        ...(Object.hasOwn(AS_NUMBER, name) ? [replacing(span, AS_NUMBER[name], 'for a number')] : []),
+        replacing(span, `${spanText(span)}^d`, 'for a vector'),
+      );
+  }
+}
+
+const isNumber = (expr: Expr): boolean => isScalar(expr) || (expr.op === 'fill' && !expr.isWritten);
+
+const AS_NUMBER: Readonly<Record<string, string>> = {
+  normal: 'normal(0, 1)',
+  uniform: 'uniform(0, 1)',
+  exponential: 'exponential(1)',
+  signs: '{-1, 1}',
+};

@@ -1,0 +1,34 @@
+/** Finds out while a theorem is read whether the simulator of update rules can run it. */
+
+import { DefinitionError } from '../../common/errors.js';
+import { isApply, isQuery, subexpressions } from '../../language/ir/traverse.js';
+import type { Theorem } from '../definitions/theorem.js';
+import { unsupported } from '../simulation/compile/context.js';
+import { compiledRule } from '../simulation/compile/method.js';
+import { consequencesOf } from './complete/assumptions.js';
+import { partsOf } from './complete/implied.js';
+import type { FieldName } from './subject.js';
+
+/**
+ * @throws {@link CompileError} at a formula that needs the evaluator of systems.
+ * @throws {@link DefinitionError} for a claim about the long run on problems other than quadratics.
+ */
+export function expectRunnable({ method, iterated, measures, assumptions, problem }: Theorem, at: FieldName): void {
+  const rule = (method ?? iterated?.method)?.checked;
+  if (!rule) return;
+  compiledRule(rule);
+  const facts = consequencesOf(assumptions.map(({ property }) => ({ name: property, constants: [] })));
+  if (problem || facts.has('quadratic')) return;
+  if (iterated && partsOf(rule).some((part) => isQuery(part, 'gradient', 'sample')))
+    throw new DefinitionError({
+      where: at('claim'),
+      problem: 'the behavior in the long run is decided only on quadratics',
+      advice: 'Assume quadratic, or state a rate, such as |x - x*|^2 = O(1/k).',
+    });
+  // Only the Hessian of a quadratic can be multiplied with a vector.
+  const ofClaims = measures.flatMap(({ expression }) => (expression ? subexpressions(expression) : []));
+  const product = [...partsOf(rule), ...ofClaims].find(
+    (part) => isApply(part, 'matmul') && isQuery(part.args[0], 'hessian'),
+  );
+  if (product) unsupported(product, 'Assume quadratic, or give every term its index, as in x_k.');
+}
