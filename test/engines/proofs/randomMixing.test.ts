@@ -1,7 +1,7 @@
 /** Tests the rule for a random mixing matrix, on theorems that a careless version of it would accept. */
 
 import { describe } from 'vitest';
-import { edited, expectVerdicts, type Spec } from './verdicts.js';
+import { edited, expectVerdicts, type Spec, withMethodObject } from './verdicts.js';
 
 const NETWORK = ['finite-sum(n)', 'expected-mixing(p)'];
 const START = 'x_{i,0} = x0 - ∇f_i(x0)';
@@ -37,8 +37,8 @@ describe('random gossip', () => {
       DEPENDENT,
       contracts(['y_i = x_i', '2 times: z_i = sum_j W_{i,j,k}*y_j, y_i = z_i', 'x_i+ = y_i'], '((1 - p)^2)', TWICE),
     ],
-    ['uses its first matrix forever', NOT_MODELED, edited(once, { 'W_{i,j,k}': 'W_{i,j,0}' })],
-    ['uses its previous matrix', NOT_MODELED, edited(once, { 'W_{i,j,k}': 'W_{i,j,k-1}' })],
+    ['uses its first matrix forever', NOT_MODELED, withMethodObject(edited(once, { 'W_{i,j,k}': 'W_{i,j,0}' }))],
+    ['uses its previous matrix', NOT_MODELED, withMethodObject(edited(once, { 'W_{i,j,k}': 'W_{i,j,k-1}' }))],
     ['uses the fixed matrix', NOT_MODELED, edited(once, { 'W_{i,j,k}': 'W_ij' })],
     ['uses the diagonal', NOT_MODELED, edited(once, { 'W_{i,j,k}': 'W_{j,j,k}' })],
     ['takes a mean', NOT_MODELED, edited(once, { 'sum_j W': 'mean_j W' })],
@@ -73,9 +73,11 @@ describe('an expectation that is claimed to be at most 0', () => {
     [
       'the choice of an adversary who has seen the matrix',
       DEPENDENT,
-      atMostZero([MIXED, 'any v_i', 'y_i = sum_j W_{i,j,k}*v_j'], `${OF_CHOICE} + 0*mean_i |z_i|^2`, {
-        'mixing(k, 2)': '1',
-      }),
+      withMethodObject(
+        atMostZero([MIXED, 'any v_i', 'y_i = sum_j W_{i,j,k}*v_j'], `${OF_CHOICE} + 0*mean_i |z_i|^2`, {
+          'mixing(k, 2)': '1',
+        }),
+      ),
     ],
     [
       'a selection by the matrix',

@@ -2,7 +2,7 @@
 
 import { describe } from 'vitest';
 import { LEADER_DESCENT, nonconvexProof } from '../../../theorems/shared/proofs.js';
-import { edited, expectVerdicts, type Spec } from './verdicts.js';
+import { edited, expectVerdicts, type Spec, withMethodObject } from './verdicts.js';
 
 const NOISE = ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'];
 const NO_SQUARES = 'not seen to be a sum of squares';
@@ -25,8 +25,12 @@ describe('the leader', () => {
   expectVerdicts([
     ['is as good as SGD', 'proved', leader],
     ['has a step size in a variable', 'proved', withSteps('a = eta', STEP.replace('eta', 'a'))],
-    ['has a step size that changes afterward', NO_LEADER, withSteps('a = 9*eta', STEP.replace('eta', 'a'), 'a = eta')],
-    ['has a shift that changes afterward', NO_LEADER, withSteps('v = x', `${STEP} + v`, 'v = 0*x')],
+    [
+      'has a step size that changes afterward',
+      NO_LEADER,
+      withSteps('a_k = 9*eta', STEP.replace('eta', 'a_k'), 'a_k = eta'),
+    ],
+    ['has a shift that changes afterward', NO_LEADER, withSteps('v_k = x', `${STEP} + v_k`, 'v_k = 0*x')],
     ['is the worst worker', NO_LEADER, changed({ argmin: 'argmax' })],
     ['has the least negated loss', NO_LEADER, changed({ 'argmin_i f(x_i+)': 'argmin_i (-f(x_i+))' })],
     ['had the least loss before the step', NO_LEADER, changed({ 'f(x_i+)': 'f(x_i)' })],
@@ -93,8 +97,12 @@ describe('the distance of a selected point from the mean', () => {
     ['a difference as a weight', NOT_MODELED, weighted(['w_i = |y_i - x| - 1'])],
     ['a logarithm as a weight', NOT_MODELED, weighted(['w_i = log(1/2 + |y_i - x|)'])],
     ['a weight with a negative factor', NOT_MODELED, weighted(['a_i = f(y_i)', 'w_i = a_i*|y_i - x|'])],
-    ['weights that change afterward', NOT_MODELED, weighted([WEIGHT, 'w_i = w_i - 1'])],
-    ['weights that are states', NOT_MODELED, weighted(['w_{i,0} = -1', 'w_i+ = w_i + |y_i - x|'])],
+    [
+      'weights that change afterward',
+      NOT_MODELED,
+      withMethodObject(weighted(['w_{i,k} = |y_i - x|', 'w_{i,k} = w_{i,k} - 1'])),
+    ],
+    ['weights that are states', NOT_MODELED, withMethodObject(weighted(['w_{i,0} = -1', 'w_i+ = w_i + |y_i - x|']))],
     ['the sum of the squared weights as the divisor', NOT_MODELED, weighted([WEIGHT], 'sum_i w_i*w_i')],
     ['the mean weight as the divisor', NOT_MODELED, weighted([WEIGHT], 'mean_i w_i')],
     ['the first weight as the divisor', NOT_MODELED, weighted([WEIGHT], 'sum_{i=1}^{1} w_i')],

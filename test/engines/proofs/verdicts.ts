@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { checkClaim } from '../../../src/engines/proofs/prove.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
+import { method } from '../../../src/model/simulation/defineMethod.js';
 
 export type Spec = Record<string, unknown>;
 
@@ -29,3 +30,9 @@ export function edited(spec: Spec, edits: Record<string, string>): Spec {
   }
   return JSON.parse(text);
 }
+
+/** Defines the method on its own, so that a rule which cannot be simulated still reaches the checker. */
+export const withMethodObject = (spec: Spec): Spec => ({
+  ...spec,
+  method: method({ title: 'Attack', steps: spec.method as string[] }),
+});
