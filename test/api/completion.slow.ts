@@ -43,7 +43,7 @@ const service = ts.createLanguageService({
   getScriptSnapshot: (path) => ts.ScriptSnapshot.fromString(path === file ? text : (ts.sys.readFile(path) ?? '')),
 });
 
-it.each(CASES)('completes %s with %s', (line, expected) => {
+it.each(CASES)('completes %s with %s', { tags: 'release' }, (line, expected) => {
   const position = text.indexOf(line.replace('|', '')) + line.indexOf('|');
   const entries = service.getCompletionsAtPosition(file, position, {})?.entries ?? [];
   expect(entries.map(({ name }) => name)).toContain(expected);

@@ -199,7 +199,7 @@ export const steepValley = scenario({
 const LIE = SCENARIO.replace('smooth: [curvature]', 'smooth: [curvature / 10]');
 
 describe('a scenario in a file', () => {
-  it('is validated, and used to test the theorems that are named with it', async () => {
+  it('is validated, and used to test the theorems that are named with it', { tags: 'release' }, async () => {
     const folder = emptyFolder();
     const path = writeText(folder, 'valley.ts', SCENARIO);
     const ended = await boundlab(['check', path, 'gd/pl-linear', '--quick', '--json', '--quiet'], folder);

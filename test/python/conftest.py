@@ -11,6 +11,15 @@ os.environ["MPLBACKEND"] = "agg"
 signal.signal(signal.SIGINT, signal.default_int_handler)
 
 
+def pytest_configure(config):
+    config.addinivalue_line("markers", "release: a slow test that the gate leaves to the release suite")
+
+
+def pytest_runtest_setup(item):
+    if item.get_closest_marker("release") and not os.environ.get("BOUNDLAB_RELEASE"):
+        pytest.skip("left to the release suite")
+
+
 @pytest.fixture(scope="session")
 def gd():
     return bl.theorem("gd/convex-last-iterate-exact")

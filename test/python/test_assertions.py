@@ -78,7 +78,9 @@ def descent(gradient, x, steps, p):
     return [x := p.prox(x - p.eta * gradient(x), p.eta) for _ in range(steps)]
 
 
-@pytest.mark.parametrize("id", ["sgd/nonconvex-fixed-step", "composite/proximal-gradient-convex"])
+@pytest.mark.parametrize(
+    "id", [pytest.param("sgd/nonconvex-fixed-step", marks=pytest.mark.release), "composite/proximal-gradient-convex"]
+)
 def test_meets_bound_passes_descent_and_fails_ascent(id):
     bl.assert_meets_bound(descent, id, quick=True, steps=2)
     with pytest.raises(AssertionError, match="(?s)VIOLATED.*your solver.*update rule") as failure:

@@ -2,7 +2,6 @@
 
 import doctest
 import inspect
-import os
 import re
 import shutil
 import sys
@@ -26,7 +25,7 @@ def test_reference_prints_what_its_comments_say(capsys):
     assert [line[: len(start)] for line, start in zip(output, expected)] == expected
 
 
-@pytest.mark.skipif(not os.environ.get("BOUNDLAB_RELEASE"), reason="left to the release suite")
+@pytest.mark.release
 @pytest.mark.parametrize(("page", "count"), [("docs/how-to/python.md", 5), ("docs/tutorials/reproduce-a-rate.md", 0)])
 def test_page_prints_the_output_that_it_shows_and_its_tests_pass(capsys, page, count):
     shutil.copy(ROOT / "docs/data/breast-cancer.csv", ".")

@@ -39,15 +39,18 @@ def typescript(python):
 
 
 @pytest.mark.parametrize("name", IN_ENGINE)
+@pytest.mark.release
 def test_both_languages_give_the_same_table_and_figure(python, typescript, name):
     assert {**python[name].raw, "figure": python[name].figure} == typescript[name]
 
 
 @pytest.mark.parametrize("name", WITH_OWN_LOSS)
+@pytest.mark.release
 def test_a_loss_in_each_language_gives_the_same_rows_up_to_rounding(python, typescript, name):
     assert python[name].rows == [pytest.approx(row, rel=1e-9) for row in typescript[name]["rows"]]
 
 
+@pytest.mark.release
 def test_the_examples_have_their_bounds(python):
     names = set(IN_ENGINE + WITH_OWN_LOSS) - {"rate", "swept", *WITHOUT_THEOREM}
     assert {curve.status for name in names for curve in python[name].curves} == {"within bound"}
@@ -57,6 +60,7 @@ def test_the_examples_have_their_bounds(python):
     assert python["rate"].curves[0].status == "same rate"
 
 
+@pytest.mark.release
 def test_matplotlib_draws_the_rows(python):
     rows = python["linear"].to_pandas().query("curve == 'Momentum' and x > 0")
     lines = {line.get_label(): line for line in python["linear"].plot().lines}
@@ -79,6 +83,7 @@ def test_results_on_the_same_axes_stay_distinct_and_in_view():
     assert re.findall(r"variance ([\d.]+)", ax.get_title("left")) == ["100", "1", "0.01"]
 
 
+@pytest.mark.release
 def test_the_iterates_give_the_values_of_a_measure_in_python(python):
     iterates = python["trained"].iterates["Adam"]
     assert iterates.shape == (10, 101, 31)
@@ -108,6 +113,7 @@ def test_an_unknown_option_is_named_next_to_the_python_options():
         bl.Problem.from_assumptions(["convex"], l1=1)
 
 
+@pytest.mark.release
 def test_a_proximal_map_in_python_gives_the_curve_of_the_l1_penalty(python):
     def shrink(x, step):
         return np.sign(x) * np.maximum(0, np.abs(x) - step * 0.1)
@@ -133,6 +139,7 @@ def test_the_optimum_of_a_function_is_computed_once():
     assert len(calls) < 5
 
 
+@pytest.mark.release
 def test_an_optimizer_in_python_is_a_curve_with_a_cost(python):
     on = bl.Problem.from_data(python["X"], python["y"], loss="logistic", noise={"batch": 5})
     step = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr="1/L")
@@ -150,6 +157,7 @@ def test_sweeps_the_learning_rate_of_an_optimizer():
     assert [row["value"] for row in rows] == pytest.approx([(1 - row["x"]) ** 4 / 2 for row in rows])
 
 
+@pytest.mark.release
 def test_sweeps_the_size_of_the_training_set(python):
     on = bl.Problem.from_data(python["X"], python["y"], loss="logistic", ridge=0.1)
     rows = bl.reproduce("nesterov", on, sweep={"n": [10, 400]}, steps=5, measure="genGap").rows

@@ -1,12 +1,10 @@
 """Tests the optimizers of SciPy as they are installed. The release suite runs this file."""
 
-import os
-
 import boundlab as bl
 import numpy as np
 import pytest
 
-pytestmark = pytest.mark.skipif(not os.environ.get("BOUNDLAB_RELEASE"), reason="left to the release suite")
+pytestmark = pytest.mark.release
 optimize = pytest.importorskip("scipy.optimize")
 sparse = pytest.importorskip("scipy.sparse.linalg")
 

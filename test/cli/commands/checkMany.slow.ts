@@ -19,7 +19,7 @@ describe('the output of boundlab check', () => {
 });
 
 describe('boundlab check', () => {
-  it('prints one JSON line per verdict, identical for any number of workers', async () => {
+  it('prints one JSON line per verdict, identical for any number of workers', { tags: 'release' }, async () => {
     const ids = [
       ...byTier({ gate: ['gd/pl-linear'], release: ['gd/convex-*', 'model-compression/quantization-*'] }),
       'sgd/high-probability-azuma',

@@ -69,7 +69,7 @@ describe('boundlab new', () => {
     expect(readFileSync(join(folder, 'my-bound.ts'), 'utf8')).toBe('mine');
   });
 
-  it('writes files that typecheck for a user who installed the package', async () => {
+  it('writes files that typecheck for a user who installed the package', { tags: 'release' }, async () => {
     const folder = emptyFolder();
     await boundlab(['new', 'theorem', 'my-bound'], folder);
     await boundlab(['new', 'scenario', 'my-valley'], folder);

@@ -25,7 +25,7 @@ describe('a proof of the survey', { timeout: 1_800_000 }, () => {
     ['mutant', () => variants.filter(isOfSurvey)],
     ['ablation', () => SURVEY.flatMap(ablatedVariants)],
   ])('is accepted for no %s of its theorem', (_, list) => {
-    const tried = list();
+    const tried = oneIn(2, list(), ({ name }) => name);
     expect(tried).not.toHaveLength(0);
     expect(acceptedOf(tried)).toEqual([]);
   });

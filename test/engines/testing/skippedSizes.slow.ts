@@ -4,7 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
 
-it('needs no sampling bound for a signed quantity whose expectation is exact in the test ranges', () => {
+it('needs no sampling bound for a signed quantity whose expectation is exact in the test ranges', {
+  tags: 'release',
+}, () => {
   const unbiased = theorem({
     parameters: { n: '2..inf', B: '1..inf', a: '(-inf, inf)^n' },
     where: { i_b: '~ 1..n' },

@@ -4,6 +4,7 @@ import { expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { explainVerdict } from '../../../src/output/format/explain.js';
 import { stated, type TestText } from '../../support/stated.js';
+import { oneIn } from '../../support/tiers.js';
 import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
 
 const NOISE = ['unbiased', 'bounded-variance(sigma^2)'];
@@ -75,7 +76,7 @@ const STEPS: Record<string, readonly [TestText, string, string]> = {
   ],
 };
 
-it.each(Object.entries(STEPS))('tests a step with %s', (_, [setting, right, wrong]) => {
+it.each(oneIn(2, Object.entries(STEPS), ([name]) => name))('tests a step with %s', (_, [setting, right, wrong]) => {
   expect(verdictWithoutSearch(stated({ ...setting, claim: right }).theorem)).toBe('holds');
   expect(verdictOf({ ...setting, claim: wrong }).verdict).toBe('violated');
 });

@@ -10,9 +10,10 @@ import { WORK_PER_SECOND } from '../../../src/common/work.js';
 import { proveClaim } from '../../../src/engines/proofs/prove.js';
 import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
+import { byTier } from '../../support/tiers.js';
 import { ATOMS, CLAIMS, CLASSES, type Claim, failsOn, NUMERICAL_ATOMS, WITNESSES, type Witness } from './witnesses.js';
 
-const SAMPLE_SIZE = 500;
+const SAMPLE_SIZE = byTier({ gate: 150, release: 500 });
 /** The limit is on counted work. It is enough for the true claims below. */
 const SEARCH = { work: 0.27 * WORK_PER_SECOND, simplify: false, partial: false };
 
