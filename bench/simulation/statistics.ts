@@ -3,7 +3,7 @@
 import { pathToFileURL } from 'node:url';
 import { BettingTest } from '../../src/engines/testing/statistics/betting.js';
 import { SampledMean } from '../../src/engines/testing/statistics/sampledMean.js';
-import { type TestOutcome, testExpectation } from '../../src/engines/testing/statistics/sequentialTest.js';
+import { type TestOutcome, testCells } from '../../src/engines/testing/statistics/sequentialTest.js';
 import { ALPHA_CHECK, looks } from '../../src/model/simulation/samplingSchedule.js';
 import { stream } from '../../src/numerics/random.js';
 import { type Law, laws } from '../../test/engines/testing/statistics/laws.js';
@@ -54,7 +54,7 @@ function verdicts(name: string, law: Law, ratio: number): string {
     let judgement: TestOutcome | undefined;
     for (const look of looks(16384)) {
       while (cell.values.length < look) cell.add(ratio * law(rng));
-      judgement = testExpectation([cell]);
+      judgement = testCells([cell]);
       if (judgement.verdict !== 'inconclusive') break;
     }
     return judgement!;

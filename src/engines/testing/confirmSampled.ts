@@ -20,19 +20,22 @@ const CONFIRM_FACTOR = 4;
 
 /**
  * Confirms a statistically significant violation, by ruling out defects of the random number generator and rounding.
+ *
+ * @returns 'rounding error' if that explains the excess. The cell then says nothing about the claim.
  */
 export function confirmViolation(
   runner: TestRunner,
   claim: Claim,
   cell: Cell,
-): Pick<ClaimResult, 'verdict' | 'reason' | 'violation' | 'hasExcess'> {
+): Pick<ClaimResult, 'verdict' | 'reason' | 'violation' | 'hasExcess'> | 'rounding error' {
   const repeated = repeatedOnNewSeeds(runner, claim, cell);
   if (!repeated) return unconfirmed('new seeds do not confirm the violation; check the random number generator');
-  if (isRoundingError(runner, claim, cell)) return { verdict: 'holds' };
-  if (claim.expected === 'holds' && reliesOnUnknownSign(runner, claim, cell.entry)) return unconfirmed(UNKNOWN_SIGN);
+  if (isRoundingError(runner, claim, cell)) return 'rounding error';
   // As for mutants, float64 is enough for a claim that is expected to fail.
   const { isConfirmed, isPrecise } =
     claim.expected === 'holds' ? repeatAdverseRuns(runner, claim, cell) : { isConfirmed: true, isPrecise: false };
+  if (!isConfirmed && isFarthestRunRounding(runner, claim, cell)) return 'rounding error';
+  if (claim.expected === 'holds' && reliesOnUnknownSign(runner, claim, cell.entry)) return unconfirmed(UNKNOWN_SIGN);
   if (!isConfirmed)
     return {
       verdict: 'inconclusive',
@@ -75,12 +78,8 @@ function repeatedOnNewSeeds(runner: TestRunner, claim: Claim, { entry, index, ru
   return undefined;
 }
 
-/** Tests whether single runs that count against the claim do so with more digits too, and whether those were available. */
-function repeatAdverseRuns(
-  runner: TestRunner,
-  claim: Claim,
-  { entry, index, at, adverse }: Cell,
-): { readonly isConfirmed: boolean; readonly isPrecise: boolean } {
+/** Repeats one run of a cell with more digits. Returns undefined if it satisfies the bound in float64 already. */
+function repeatRun(runner: TestRunner, claim: Claim, { entry, index, at }: Cell, run: number) {
   const isMean = claim.quantifier.kind === 'in-expectation';
   const perRunClaim: Claim = {
     ...claim,
@@ -91,13 +90,27 @@ function repeatAdverseRuns(
   // Rows without an iteration k are matched by their position. A claim about whole runs accepts any row.
   const isSameRow = (record: ComparisonRecord): boolean =>
     at.k === undefined ? record.index === index : JSON.stringify(record.at) === JSON.stringify(at);
+  const records = comparisonRecords(runner, perRunClaim, entry, { run, mode: 'every-run' }).filter(
+    (record) => record.comparison.outcome !== 'holds' && (isSimultaneous(claim) || isSameRow(record)),
+  );
+  return records.length > 0 ? repeatRandomRun(runner, perRunClaim, records) : undefined;
+}
+
+/** Tests whether even the value that is farthest from the bound exceeds it only in float64. */
+function isFarthestRunRounding(runner: TestRunner, claim: Claim, cell: Cell): boolean {
+  if (!(cell.estimate instanceof SampledMean)) return false;
+  const distances = cell.estimate.values.map((value) => Math.abs(value - cell.bound));
+  const farthest = distances.indexOf(distances.reduce((a, b) => Math.max(a, b)));
+  const repeated = repeatRun(runner, claim, cell, farthest);
+  return repeated?.isPrecise === true && !repeated.fails;
+}
+
+/** Tests whether single runs that count against the claim do so with more digits too, and whether those were available. */
+function repeatAdverseRuns(runner: TestRunner, claim: Claim, cell: Cell) {
   let netVotes = 0;
-  let isPrecise = adverse.length > 0;
-  for (const run of adverse) {
-    const records = comparisonRecords(runner, perRunClaim, entry, { run, mode: 'every-run' }).filter(
-      (record) => record.comparison.outcome !== 'holds' && (isSimultaneous(claim) || isSameRow(record)),
-    );
-    const repeated = records.length > 0 ? repeatRandomRun(runner, perRunClaim, records) : undefined;
+  let isPrecise = cell.adverse.length > 0;
+  for (const run of cell.adverse) {
+    const repeated = repeatRun(runner, claim, cell, run);
     netVotes += repeated?.fails ? 1 : -1;
     if (repeated?.isPrecise === false) isPrecise = false;
     if (Math.abs(netVotes) > MAX_ADVERSE_RUNS / 2) break;

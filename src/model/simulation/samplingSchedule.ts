@@ -30,7 +30,6 @@ export const Z_LIMIT = 3.09;
 
 /** The resolution that `holds` requires: the mean is at most (1 + rho) times the bound. */
 export const RHO = 0.05;
-export const RHO_PROBABILITY = 0.2;
 
 /** Half-width of an equality, in units of the bound. */
 export const MARGIN_EQUALITY = 0.02;

@@ -56,7 +56,9 @@ export function rangeOf(samplingBound: SamplingBound): readonly [number, number]
 export function scaleOf({ is, bound, margin, floor, samplingBound }: MeanClaim): MeanScale {
   const signed = 'variance' in samplingBound;
   const [least, most] = rangeOf(samplingBound);
-  const unit = signed ? Math.sqrt(samplingBound.variance) : bound - least;
+  // A bound that should be 0 may be computed as -1e-19, which is no unit for values with a rounding error of 1e-11.
+  const distance = Math.abs(bound - least) < floor ? floor : bound - least;
+  const unit = signed ? Math.sqrt(samplingBound.variance) : distance;
   if (!Number.isFinite(bound) || !Number.isFinite(unit) || (signed && unit === 0)) {
     throw new DefinitionError({
       where: 'claim of an expectation',

@@ -20,7 +20,7 @@ export class BrokenMeasurement extends BoundlabError {}
  */
 export class SampledMean implements SampledClaim {
   readonly claim: MeanClaim;
-  private readonly scale: MeanScale;
+  readonly scale: MeanScale;
   private readonly tests: readonly OneSidedTest[];
   private stored = new Float64Array(64);
   private count = 0;
@@ -68,10 +68,10 @@ export class SampledMean implements SampledClaim {
     return this.stored.subarray(0, this.count);
   }
 
-  /** Converts a value of `ratios` into measured/bound. A bound of 0 has no such ratio, so the value is then kept. */
+  /** Converts a value of `ratios` into measured/bound. A bound of 0, up to rounding, has no such ratio. */
   overBound(ratio: number): number {
     const size = Math.abs(this.claim.bound);
-    return size === 0 || size === this.scale.unit ? ratio : 1 + ((ratio - 1) * this.scale.unit) / size;
+    return size <= this.claim.floor || size === this.scale.unit ? ratio : 1 + ((ratio - 1) * this.scale.unit) / size;
   }
 
   /** The values, clipped at 1e30. The bound is 1, and the unit is its distance from the least value, or the declared deviation. */

@@ -6,11 +6,9 @@
  */
 
 import { DefinitionError } from '../../../common/errors.js';
-import { ALPHA_CHECK, RHO, RHO_PROBABILITY } from '../../../model/simulation/samplingSchedule.js';
+import { ALPHA_CHECK, RHO } from '../../../model/simulation/samplingSchedule.js';
 import type { Assessment, SampledClaim } from './assessment.js';
 import { averageLogE } from './betting.js';
-import type { Tally } from './indicators.js';
-import type { SampledMean } from './sampledMean.js';
 
 /**
  * The verdict, with the assessment of the decisive cell: the one with the most evidence against it, or the least
@@ -41,22 +39,6 @@ export function monitor(cells: readonly SampledClaim[]): { logE: number; cell: n
   return { logE: averageLogE(logs), cell: indexOfLargest(logs) };
 }
 
-/** Tests the claims about the means of all cells together. */
-export function testExpectation(
-  cells: readonly SampledMean[],
-  { rho = RHO, alpha = ALPHA_CHECK }: TestLevels = {},
-): TestOutcome {
-  return testCells(cells, rho, alpha);
-}
-
-/** Tests P(event) <= delta for all cells together. */
-export function testProbability(
-  tallies: readonly Tally[],
-  { rho = RHO_PROBABILITY, alpha = ALPHA_CHECK }: TestLevels = {},
-): TestOutcome {
-  return testCells(tallies, rho, alpha);
-}
-
 /**
  * The verdict is `violated` if the mean e-value of the cells reaches 1/alpha. For a true claim this has probability at
  * most alpha, at any stopping time and for any distribution.
@@ -64,7 +46,10 @@ export function testProbability(
  * It is `holds` if every cell holds to the resolution rho. Cells whose measure stayed far below the bound in many runs
  * are excused, provided that another cell holds.
  */
-function testCells(cells: readonly SampledClaim[], rho: number, alpha: number): TestOutcome {
+export function testCells(
+  cells: readonly SampledClaim[],
+  { rho = RHO, alpha = ALPHA_CHECK }: TestLevels = {},
+): TestOutcome {
   const { logE, cell: suspect } = monitor(cells);
   if (logE >= -Math.log(alpha)) {
     const { runsNeeded: _, ...assessment } = cells[suspect]!.assess(rho);

@@ -2,9 +2,13 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BettingTest } from '../../../../src/engines/testing/statistics/betting.js';
 import { Tally } from '../../../../src/engines/testing/statistics/indicators.js';
-import { testProbability } from '../../../../src/engines/testing/statistics/sequentialTest.js';
+import { testCells } from '../../../../src/engines/testing/statistics/sequentialTest.js';
+import { LEVELS } from '../../../../src/model/simulation/effort.js';
 import { looks } from '../../../../src/model/simulation/samplingSchedule.js';
 import { stream } from '../../../../src/numerics/random.js';
+
+const testProbability = (tallies: readonly Tally[]) =>
+  testCells(tallies, { rho: LEVELS.default.resolution.probability });
 
 fc.configureGlobal({ seed: 1 });
 

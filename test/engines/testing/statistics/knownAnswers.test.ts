@@ -16,9 +16,13 @@ import {
   provenLower,
 } from '../../../../src/engines/testing/statistics/limits.js';
 import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.js';
-import { testExpectation, testProbability } from '../../../../src/engines/testing/statistics/sequentialTest.js';
+import { testCells } from '../../../../src/engines/testing/statistics/sequentialTest.js';
 import { mean, tabulate } from '../../../../src/math.js';
+import { LEVELS } from '../../../../src/model/simulation/effort.js';
 import { moments } from '../../../../src/numerics/sampleMoments.js';
+
+const testProbability = (tallies: readonly Tally[]) =>
+  testCells(tallies, { rho: LEVELS.default.resolution.probability });
 
 const BETS = [0.99, ...tabulate(15, (j) => 0.5 / 2 ** j)];
 const TILTS = tabulate(14, (j) => 2 / 2 ** j);
@@ -76,7 +80,7 @@ describe('an e-value', () => {
     for (let n = 130; n < 160; n++) {
       const values = tabulate(n, () => 1.2);
       const evidence = (against(1, values) + 1) / 2;
-      const { verdict, logE } = testExpectation([sampleOf([1, 1]), sampleOf(values)]);
+      const { verdict, logE } = testCells([sampleOf([1, 1]), sampleOf(values)]);
       expect(logE).toBeCloseTo(Math.log(evidence), 5);
       expect(verdict).toBe(evidence >= 1e10 ? 'violated' : 'inconclusive');
     }
@@ -140,12 +144,12 @@ describe('the verdict holds', () => {
     ['4096 runs of a measure that is 0', rare(0, 0, 4096), rare(0, 0, 4095), '<='],
   ])('needs %s in every cell', (_, enough, tooLittle, is) => {
     const decided = sampleOf(symmetric(0.5, 0.01));
-    expect(testExpectation([decided, sampleOf(enough, { is })]).verdict).toBe('holds');
-    expect(testExpectation([decided, sampleOf(tooLittle, { is })]).verdict).toBe('inconclusive');
+    expect(testCells([decided, sampleOf(enough, { is })]).verdict).toBe('holds');
+    expect(testCells([decided, sampleOf(tooLittle, { is })]).verdict).toBe('inconclusive');
   });
 
   it('needs one cell whose measure is not always 0', () => {
-    expect(testExpectation([sampleOf(rare(0, 0, 4096))]).verdict).toBe('inconclusive');
+    expect(testCells([sampleOf(rare(0, 0, 4096))]).verdict).toBe('inconclusive');
   });
 
   it('needs the upper limit of a probability within 20%', () => {

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MeanClaim } from '../../../../src/engines/testing/statistics/claim.js';
 import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.js';
-import { testExpectation } from '../../../../src/engines/testing/statistics/sequentialTest.js';
+import { testCells } from '../../../../src/engines/testing/statistics/sequentialTest.js';
 import { looks } from '../../../../src/model/simulation/samplingSchedule.js';
 import { type Stream, stream } from '../../../../src/numerics/random.js';
 import { type LawName, laws } from './laws.js';
@@ -23,10 +23,10 @@ function verdict(claim: Partial<MeanClaim>, draw: (rng: Stream) => number, cap =
   let runs = 0;
   for (const look of looks(cap)) {
     for (; runs < look; runs++) cell.add(draw(rng));
-    const judgement = testExpectation([cell]);
+    const judgement = testCells([cell]);
     if (judgement.verdict !== 'inconclusive') return judgement;
   }
-  return testExpectation([cell]);
+  return testCells([cell]);
 }
 
 const positive = fc.double({ min: 1e-3, max: 1e3, noNaN: true });

@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.js';
-import {
-  monitor,
-  type TestOutcome,
-  testExpectation,
-} from '../../../../src/engines/testing/statistics/sequentialTest.js';
+import { monitor, type TestOutcome, testCells } from '../../../../src/engines/testing/statistics/sequentialTest.js';
 import { looks } from '../../../../src/model/simulation/samplingSchedule.js';
 import { stream } from '../../../../src/numerics/random.js';
 import { type LawName, laws } from './laws.js';
@@ -23,10 +19,10 @@ function judged(
       const y = laws[name](rng);
       for (const [i, cell] of cells.entries()) cell.add(ratios[i]! * y);
     }
-    const judgement = testExpectation(cells, { alpha, rho });
+    const judgement = testCells(cells, { alpha, rho });
     if (judgement.verdict !== 'inconclusive') return judgement;
   }
-  return testExpectation(cells, { alpha, rho });
+  return testCells(cells, { alpha, rho });
 }
 
 const tame: LawName[] = ['sd 1 %', 'chi2, d=5', 'chi2, d=1', 'exponential', 'lognormal 1'];
@@ -90,16 +86,16 @@ describe('judgeExpectation', () => {
   it('lets the other means decide if one is nearly 0 except in rare runs', () => {
     const flat = new SampledMean();
     for (let i = 0; i < 4096; i++) flat.add(i === 100 ? 1e-3 : 1e-9);
-    const alone = testExpectation([flat]);
+    const alone = testCells([flat]);
     expect(alone).toMatchObject({ verdict: 'inconclusive', reason: expect.stringContaining('effective runs') });
 
     const other = new SampledMean();
     for (let i = 0; i < 4096; i++) other.add(0.5);
-    expect(testExpectation([flat, other]).verdict).toBe('holds');
+    expect(testCells([flat, other]).verdict).toBe('holds');
 
     const rare = new SampledMean();
     for (let i = 0; i < 4096; i++) rare.add(i === 100 ? 100 : 1e-9);
-    expect(testExpectation([rare, other]).verdict).toBe('inconclusive');
+    expect(testCells([rare, other]).verdict).toBe('inconclusive');
   });
 
   it('lets the other means decide if one has infinite variance and stays far below its bound', () => {
@@ -113,17 +109,17 @@ describe('judgeExpectation', () => {
       const rng = stream('judge', 'records', seed);
       const records = drawn(65536, () => 0.002 * laws['Pareto 1.5'](rng));
       records.add(200);
-      expect(testExpectation([records]).reason).toContain('effective runs');
-      expect(testExpectation([records, other]).verdict).toBe('holds');
+      expect(testCells([records]).reason).toContain('effective runs');
+      expect(testCells([records, other]).verdict).toBe('holds');
       const hidden = drawn(65536, () => 1.2 * Math.exp(5 * rng.normal() - 12.5));
-      expect(testExpectation([hidden, other]).verdict).toBe('inconclusive');
+      expect(testCells([hidden, other]).verdict).toBe('inconclusive');
     }
   });
 
   it('never holds on a measure that is always 0, if there is no other', () => {
     const cell = new SampledMean();
     for (let i = 0; i < 4096; i++) cell.add(0);
-    const judgement = testExpectation([cell]);
+    const judgement = testCells([cell]);
     expect(judgement).toMatchObject({
       verdict: 'inconclusive',
       reason: expect.stringContaining('the measure is 0 in all'),
@@ -132,7 +128,7 @@ describe('judgeExpectation', () => {
 
     const other = new SampledMean();
     for (let i = 0; i < 4096; i++) other.add(0.5);
-    expect(testExpectation([cell, other])).toMatchObject({ verdict: 'holds', cell: 1 });
+    expect(testCells([cell, other])).toMatchObject({ verdict: 'holds', cell: 1 });
   });
 
   it('needs fewer effective runs far below the bound', () => {
@@ -169,7 +165,7 @@ describe('judgeExpectation', () => {
   it('rejects at once when a run diverges', () => {
     const cell = new SampledMean({ bound: 1e-3 });
     cell.add(Infinity);
-    expect(testExpectation([cell, new SampledMean(), new SampledMean()])).toMatchObject({
+    expect(testCells([cell, new SampledMean(), new SampledMean()])).toMatchObject({
       verdict: 'violated',
       cell: 0,
       runs: 1,
@@ -180,7 +176,7 @@ describe('judgeExpectation', () => {
     const always = (x: number) => {
       const cell = new SampledMean({ bound: 0.1 });
       for (let i = 0; i < 65536; i++) cell.add(x);
-      return testExpectation([cell], { rho: 0 }).verdict;
+      return testCells([cell], { rho: 0 }).verdict;
     };
     expect(always(0.1 * (1 + 1e-12))).toBe('holds');
     expect(always(0.1 * (1 + 1e-3))).toBe('violated');
@@ -218,7 +214,7 @@ describe('judgeExpectation', () => {
   });
 
   it('rejects an empty list of means', () => {
-    expect(() => testExpectation([])).toThrow('no comparison to test');
+    expect(() => testCells([])).toThrow('no comparison to test');
   });
 });
 
