@@ -9,7 +9,7 @@ import { lengthOf, separableFlow, slide } from 'boundlab/internal';
 export const absoluteValues = scenario({
   title: 'Weighted absolute values',
   formula: 'f(x) = sum_i weights_i*|x_i - center_i|',
-  satisfies: 'convex lipschitz minimizer sharp proximable flowing coordinates',
+  satisfies: 'convex lipschitz minimizer sharp proximable flowing coordinates nonnegative',
   instance: record(
     {
       weights: list('d', positive(0.01, 10)),
@@ -38,6 +38,7 @@ export const absoluteValues = scenario({
         convex: [],
         lipschitz: [lengthOf(weights)],
         minimizer: [],
+        nonnegative: [],
         sharp: [Math.min(...weights)],
         proximable: [],
         flowing: [],

@@ -23,7 +23,7 @@ export const logisticRegression = scenario({
   title: 'Logistic regression on real data',
   formula: `f_i(x) = log(1 + exp(-b_i*<a_i, x>)); ${DATA_ROWS}`,
   satisfies:
-    'finite-sum convex smooth lipschitz convex@each smooth@each lipschitz@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz nondegenerate-minimizer',
+    'finite-sum convex smooth lipschitz convex@each smooth@each lipschitz@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz nondegenerate-minimizer nonnegative@each',
   // The adversarial search also tries twice the largest dimension, for which some data sets have too few columns.
   instance: filter(
     record(
@@ -47,7 +47,7 @@ export const regularizedLogistic = scenario({
   title: 'Regularized logistic regression on real data',
   formula: `f_i(x) = log(1 + exp(-b_i*<a_i, x>)) + ridge/2*|x|^2; ${DATA_ROWS}`,
   satisfies:
-    'finite-sum strongly-convex smooth strongly-convex@each smooth@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz',
+    'finite-sum strongly-convex smooth strongly-convex@each smooth@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz nonnegative@each',
   instance: filter(
     record(
       {

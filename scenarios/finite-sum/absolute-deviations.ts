@@ -21,7 +21,7 @@ function longest(rows: readonly (readonly number[])[]): number {
 export const absoluteDeviations = scenario({
   title: 'Least absolute deviations',
   formula: 'f_i(x) = |<rows_i, x - minimizer>|',
-  satisfies: 'finite-sum interpolation convex@each lipschitz@each convex minimizer',
+  satisfies: 'finite-sum interpolation convex@each lipschitz@each convex minimizer nonnegative@each',
   instance: filter(
     record({ rows: ROWS, minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) }, SIZES),
     'a row that is not 0',
@@ -34,6 +34,7 @@ export const absoluteDeviations = scenario({
       { minimizer, start },
       {
         'finite-sum': [rows.length],
+        'nonnegative@each': [],
         interpolation: [],
         'convex@each': [],
         'lipschitz@each': [longest(rows)],
@@ -52,7 +53,8 @@ export const absoluteDeviations = scenario({
 export const absoluteDeviationsOnBox = scenario({
   title: 'Least absolute deviations on a box',
   formula: 'f_i(x) = |<rows_i, x>| for -below <= x_j <= above',
-  satisfies: 'finite-sum convex@each lipschitz@each convex constrained box bounded-set feasible-radius',
+  satisfies:
+    'finite-sum convex@each lipschitz@each convex constrained box bounded-set feasible-radius nonnegative@each',
   instance: filter(
     record({ rows: ROWS, below: positive(0.1, 10), above: positive(0.1, 10), start: list('d', real(-1, 1)) }, SIZES),
     'a row that is not 0',
@@ -72,6 +74,7 @@ export const absoluteDeviationsOnBox = scenario({
       },
       {
         'finite-sum': [rows.length],
+        'nonnegative@each': [],
         'convex@each': [],
         'lipschitz@each': [longest(rows)],
         convex: [],

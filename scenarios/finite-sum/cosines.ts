@@ -21,13 +21,14 @@ const lengths = (rows: readonly number[][]): number[] => rows.map((row) => Math.
 export const cosines = scenario({
   title: 'Cosines with a common minimizer',
   formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
-  satisfies: 'finite-sum interpolation smooth@each lipschitz@each minimizer component-minima',
+  satisfies: 'finite-sum interpolation smooth@each lipschitz@each minimizer component-minima nonnegative@each',
   instance,
 
   build({ rows, ...shared }) {
     const longest = Math.max(...lengths(rows));
     const problem = planted(waves(rows), shared, {
       'finite-sum': [rows.length],
+      'nonnegative@each': [],
       interpolation: [],
       'smooth@each': [roundedUp(longest * longest)],
       'lipschitz@each': [roundedUp(longest)],
@@ -44,7 +45,7 @@ export const cosines = scenario({
 export const unevenCosines = scenario({
   title: 'Cosines that are smooth in the mean square',
   formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
-  satisfies: 'finite-sum mean-squared-smooth minimizer',
+  satisfies: 'finite-sum mean-squared-smooth minimizer nonnegative@each',
   instance,
 
   build({ rows, ...shared }) {
@@ -52,6 +53,7 @@ export const unevenCosines = scenario({
     const mean = squares.reduce((sum, square) => sum + square, 0) / rows.length;
     return planted(waves(rows), shared, {
       'finite-sum': [rows.length],
+      'nonnegative@each': [],
       'mean-squared-smooth': [roundedUp(Math.sqrt(mean))],
       minimizer: [],
     });
@@ -62,7 +64,7 @@ export const unevenCosines = scenario({
 export const meanSmoothCosines = scenario({
   title: 'Cosines that are smooth on average',
   formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
-  satisfies: 'finite-sum mean-smooth minimizer',
+  satisfies: 'finite-sum mean-smooth minimizer nonnegative@each',
   onlyFor: [['mean-smooth']],
   instance,
 
@@ -70,6 +72,7 @@ export const meanSmoothCosines = scenario({
     const mean = rows.flat().reduce((sum, entry) => sum + entry * entry, 0) / rows.length;
     return planted(waves(rows), shared, {
       'finite-sum': [rows.length],
+      'nonnegative@each': [],
       'mean-smooth': [roundedUp(mean * (1 + rows.flat().length * Number.EPSILON))],
       minimizer: [],
     });

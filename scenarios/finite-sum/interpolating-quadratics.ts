@@ -21,6 +21,7 @@ function build({ curvatures, minimizer, start }: Shared): Problem {
     { minimizer, start },
     {
       'finite-sum': [curvatures.length],
+      'nonnegative@each': [],
       interpolation: [],
       'convex@each': [],
       'smooth@each': [Math.max(...curvatures.flat())],
@@ -41,7 +42,7 @@ export const interpolatingQuadratics = scenario({
   title: 'Quadratics with a common minimizer',
   formula: 'f_i(x) = sum_j curvatures_ij*(x_j - minimizer_j)^2/2',
   satisfies:
-    'finite-sum interpolation quadratic@each convex@each smooth@each convex minimizer component-minima mean-strongly-convex',
+    'finite-sum interpolation quadratic@each convex@each smooth@each convex minimizer component-minima mean-strongly-convex nonnegative@each',
   instance: filter(instance, 'some curvature above 0', ({ curvatures }) => Math.max(...curvatures.flat()) > 1e-3),
   build,
 });
@@ -57,7 +58,7 @@ export const coveringQuadratics = scenario({
   title: 'Quadratics with a common minimizer that cover all directions',
   formula: 'f_i(x) = sum_j curvatures_ij*(x_j - minimizer_j)^2/2',
   satisfies:
-    'finite-sum interpolation quadratic@each convex@each smooth@each convex strongly-convex smooth minimizer component-minima mean-strongly-convex',
+    'finite-sum interpolation quadratic@each convex@each smooth@each convex strongly-convex smooth minimizer component-minima mean-strongly-convex nonnegative@each',
   instance: filter(
     instance,
     'some curvature above 0 in every direction',

@@ -25,7 +25,7 @@ function longest(rows: readonly (readonly number[])[]): number {
 export const interpolatingLeastSquares = scenario({
   title: 'Least squares with an exact solution',
   formula: 'f_i(x) = <rows_i, x - minimizer>^2/2',
-  satisfies: 'finite-sum interpolation convex@each smooth@each convex minimizer',
+  satisfies: 'finite-sum interpolation convex@each smooth@each convex minimizer nonnegative@each',
   instance: filter(record(DATA, { m: [1, 5], d: [1, 3] }), 'a row that is not 0', ({ rows }) => longest(rows) > 1e-6),
 
   build({ rows, minimizer, start }) {
@@ -34,6 +34,7 @@ export const interpolatingLeastSquares = scenario({
       { minimizer, start },
       {
         'finite-sum': [rows.length],
+        'nonnegative@each': [],
         interpolation: [],
         'convex@each': [],
         'smooth@each': [roundedUp(longest(rows))],

@@ -17,7 +17,7 @@ const STEEPEST_CURVATURE = 1.3802;
 export const gaussianDip = scenario({
   title: 'Gaussian dip',
   formula: 'f(x) = 1 - exp(-x^2/2)',
-  satisfies: 'smooth lipschitz minimizer hessian-lipschitz regularizable sublevel-radius',
+  satisfies: 'smooth lipschitz minimizer hessian-lipschitz regularizable sublevel-radius nonnegative',
   instance: record({ start: real(-8, 8) }),
 
   build({ start }) {
@@ -33,6 +33,7 @@ export const gaussianDip = scenario({
         smooth: [1],
         lipschitz: [Math.exp(-1 / 2)],
         minimizer: [],
+        nonnegative: [],
         'hessian-lipschitz': [STEEPEST_CURVATURE],
         regularizable: [],
         'sublevel-radius': [Math.abs(start)],

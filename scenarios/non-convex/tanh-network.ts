@@ -39,7 +39,7 @@ export const tanhNetwork = scenario({
   title: 'Tanh network with bounded output weights',
   formula:
     'f_i(v, W) = log(1 + exp(-c/sqrt(m)*<tanh(v), tanh(W*rows_i/|rows_i|)>)) with m units, from v = outer, W = inner',
-  satisfies: 'finite-sum bounded-below smooth@each lipschitz@each dissimilarity',
+  satisfies: 'finite-sum bounded-below smooth@each lipschitz@each dissimilarity nonnegative@each',
   instance: record(
     {
       rows: table('n', 'p', real(-1, 1)),
@@ -64,6 +64,7 @@ export const tanhNetwork = scenario({
       constants: { largestPartial: scale },
       facts: {
         'finite-sum': [rows.length],
+        'nonnegative@each': [],
         'bounded-below': [],
         'smooth@each': [roundedUp((c * c) / 4 + scale)],
         'lipschitz@each': [roundedUp(c)],

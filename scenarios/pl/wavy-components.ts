@@ -14,7 +14,7 @@ const SINC_DEPTH = 0.2173;
 export const wavyComponents = scenario({
   title: 'Non-convex PL components, each in its own coordinate',
   formula: 'f_i(x) = weight*(x_i^2 + height*sin(x_i)^2)',
-  satisfies: 'finite-sum interpolation smooth@each pl@each minimizer component-minima',
+  satisfies: 'finite-sum interpolation smooth@each pl@each minimizer component-minima nonnegative@each',
   onlyFor: [['pl@each']],
   instance: record({ weight: positive(0.1, 10), height: real(0, 3), start: list('n', real(-5, 5)) }, { n: [1, 6] }),
 
@@ -24,6 +24,7 @@ export const wavyComponents = scenario({
     const slope = 1 - SINC_DEPTH * height;
     const facts = {
       'finite-sum': [start.length],
+      'nonnegative@each': [],
       interpolation: [],
       'smooth@each': [safelyAbove(2 * weight * (1 + height))],
       'pl@each': [safelyBelow((2 * weight * slope * slope) / (1 + height))],

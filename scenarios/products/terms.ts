@@ -36,7 +36,12 @@ const distanceFromKink = (instance: Instance): number => Math.max(0, instance.of
 export const TERMS: Readonly<Record<string, Term>> = {
   free: {
     fields: [],
-    place: () => ({ proximal: WHOLE_SPACE, center: 0, slope: 0, facts: { minimizer: [], constrained: [] } }),
+    place: () => ({
+      proximal: WHOLE_SPACE,
+      center: 0,
+      slope: 0,
+      facts: { minimizer: [], constrained: [], nonnegative: [] },
+    }),
   },
   box: {
     title: 'on a box',

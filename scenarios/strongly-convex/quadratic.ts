@@ -13,7 +13,7 @@ export const quadratic = scenario({
   title: 'Diagonal quadratic',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
   satisfies:
-    'strongly-convex smooth minimizer diagonal-quadratic distinct-curvatures proximable flowing coordinates twice-differentiable',
+    'strongly-convex smooth minimizer diagonal-quadratic distinct-curvatures proximable flowing coordinates twice-differentiable nonnegative',
   instance: record({ spectrum: list('d', positive(0.05, 20)), start: list('d', real(-10, 10)) }, { d: [1, 8] }),
 
   build({ spectrum, start }) {
@@ -32,6 +32,7 @@ export const quadratic = scenario({
         'strongly-convex': [Math.min(...spectrum)],
         smooth: [Math.max(...spectrum)],
         minimizer: [],
+        nonnegative: [],
         'diagonal-quadratic': [],
         'distinct-curvatures': [new Set(spectrum).size],
         proximable: [],

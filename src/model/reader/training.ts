@@ -112,7 +112,7 @@ function expectAssumptionsOnEachLoss({ assumptions, claims }: Theorem, where: st
   }
 }
 
-/** Tests for a written condition such as f_i(x) >= 0. A mean or a sum over the losses would depend on the training set. */
+/** Tests for a written condition such as f_i(x) <= C. A mean or a sum over the losses would depend on the training set. */
 function isOfOneLoss({ fact, target }: Requirement): boolean {
   if (!isCondition(fact) || target) return false;
   const [{ holds }] = conditionAssumption(fact).holds!;

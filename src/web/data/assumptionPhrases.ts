@@ -55,6 +55,7 @@ export const PHRASES: Readonly<Record<string, AssumptionPhrase>> = {
   kl: ['f', 'satisfy', 'the KL inequality with $#1$ and $#2$'],
   'quadratic-growth': ['f', 'have', 'quadratic growth with $#1$'],
   'bounded-below': ['f', 'be', 'bounded below'],
+  nonnegative: ['f', 'be', 'nonnegative'],
   minimizer: ['f', 'have', 'a minimizer $x^\\star$'],
   'nearest-minimizer': ['f', 'have', 'its nearest minimizer at $x^\\star$'],
   'nondegenerate-minimizer': ['f', 'have', 'a local minimizer $x^\\star$ of curvature at least $#1$'],

@@ -50,7 +50,7 @@ it.each([
 });
 
 it('admits a written condition on each loss', () => {
-  expect(theorem({ ...SGD, assumes: ['smooth(L)@each', 'f_i(x) >= 0'] }).training).toBeDefined();
+  expect(theorem({ ...SGD, assumes: ['smooth(L)@each', 'f_i(x) <= C'] }).training).toBeDefined();
 });
 
 it.each<[object, RegExp]>([

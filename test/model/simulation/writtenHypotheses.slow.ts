@@ -123,3 +123,19 @@ it.each(['G/(1 - a)', 'G*(1 - a)^2'])('does not loosen the constants of %s until
   fc.assert(property(theoremFromJson(json)), { numRuns: 200 });
   expect(verdictOf(json, byTier({ gate: true, release: false })).verdict).toBe('holds');
 });
+
+it('refutes on a concave quadratic that an expansive gradient implies strong convexity', () => {
+  const assumes = ['|∇f(x) - ∇f(y)| >= mu*|x - y|'];
+  const claim = 'f(y) >= f(x) + <∇f(x), y - x> + mu/2*|x - y|^2';
+  expect(verdictOf({ assumes, claim }).verdict).toBe('violated');
+});
+
+it('reports no estimated hypothesis if every test problem has a certificate', () => {
+  const passed = verdictOf({
+    method: 'x+ = x - ∇f(x)/L',
+    assumes: ['quadratic', 'f(y) <= f(x) + <∇f(x), y - x> + L/2*|y - x|^2'],
+    claim: 'f(x+) <= f(x)',
+    testRanges: { T: '1..2' },
+  });
+  expect([passed.verdict, passed.estimatedHypothesis]).toEqual(['holds', undefined]);
+});

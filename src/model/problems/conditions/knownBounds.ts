@@ -28,6 +28,7 @@ export const OF_OBJECTIVE: readonly KnownBound[] = [
   bound('smooth(L) minimizer', 'f(x) - f* <= L/2*|x - x*|^2'),
   bound('lipschitz(G) minimizer', 'f(x) - f* <= G*|x - x*|'),
   bound('convex minimizer', 'f(x) - f* <= <∇f(x), x - x*>'),
+  bound('falling(b)', '|x - y| <= |∇f(x) - ∇f(y)|/b'),
   bound('pl(mu)', 'f(x) - f* <= |∇f(x)|^2/(2*mu)'),
   bound('sharp(s) minimizer', '|x - x*| <= (f(x) - f*)/s'),
   bound('strongly-convex(mu) minimizer', '|x - x*| <= |∇f(x)|/mu'),

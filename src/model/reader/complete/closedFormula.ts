@@ -50,6 +50,8 @@ export interface Vocabulary {
   readonly isNumber: (name: string) => boolean;
   /** Tests for a name to which the theorem gives no value. */
   readonly isFresh: (name: string) => boolean;
+  /** Tests for a variable of the method that names an arbitrary component in this formula. */
+  readonly isHiddenIndex: (name: string) => boolean;
   /** What g(x) is: an estimate of ∇f or of ∇f_i, or the gradient of a random f_i. */
   readonly oracle?: 'of objective' | 'of component' | 'random component';
   readonly isOnline: boolean;
@@ -229,8 +231,8 @@ export class ClosedFormula {
     const [index, another] = callee.subscripts;
     const name = bareName(index);
     const isRound = name === counter;
-    if (!isObjective(callee.name) || another || (index && !this.isIndex(index)) || (isRound && !isOnline))
-      this.reject(callee);
+    const isAny = !index || this.isIndex(index) || (this.words.isHiddenIndex(name ?? '') && !this.parts.some(isMoment));
+    if (!isObjective(callee.name) || another || !isAny || (isRound && !isOnline)) this.reject(callee);
     const isEstimated = oracle === 'of component' && this.parts.some((part) => 'args' in part && part.args.length > 1);
     if (name && this.indices.includes(name) && !isEstimated) return { ...callee, name: 'f' };
     if (name && this.indices.length > 0) this.reject(callee, 'is not supported in a sum');

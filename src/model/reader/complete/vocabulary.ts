@@ -59,7 +59,7 @@ export class TheoremSymbols {
 
   /** @param entry - The relations in the same entry of the list as the formula. */
   vocabulary(formula: Relation, entry: readonly Relation[], hasNoise: boolean): Vocabulary {
-    const { lines, roles, variables, declared, samples } = this.parsed;
+    const { lines, roles, variables, declared, samples, whereField } = this.parsed;
     const { counter, horizon } = roles;
     const { iterate } = this;
     const { quantified = [] } = formula;
@@ -81,6 +81,8 @@ export class TheoremSymbols {
       isNumber: (name) =>
         !notNumbers.includes(name) && !this.isFunction(name) && (name === 'n' || !quantified.includes(name)),
       isFresh: (name) => !notFresh.includes(name),
+      // Among the assumptions, f_i is every component even if the method has a line `i = ...`, as x is every point.
+      isHiddenIndex: (name) => formula.span.source.where !== whereField && plainNames(targets).includes(name),
       oracle: this.oracleKind(method),
       isOnline: hasRounds(lines.nodes, roles),
       call: this.soleCall(method),
@@ -104,7 +106,7 @@ export class TheoremSymbols {
       !entry.includes(other);
     // Among the assumptions, the plain x of `x+ = x - ...` and the points of a lemma are hidden by bound points.
     const hidden: (string | undefined)[] = span.source.where === whereField ? [] : [iterate, ...points];
-    const plain = [...points, ...targets.filter((target) => scriptsOf(target)?.scripts.length === 0).map(headOf)];
+    const plain = [...points, ...plainNames(targets)];
     return [
       ...plain.filter((name) => !hidden.includes(name)),
       ...declared.filter((name) => !variables.has(name) && name !== iterate),
@@ -155,6 +157,9 @@ export class TheoremSymbols {
     };
   }
 }
+
+const plainNames = (targets: readonly Node[]): (string | undefined)[] =>
+  targets.filter((target) => scriptsOf(target)?.scripts.length === 0).map(headOf);
 
 const samplesIn = (statements: readonly StatementNode[]): NodeOf<'call'>[] =>
   flattened(statements)
