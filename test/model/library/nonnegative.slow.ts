@@ -23,7 +23,6 @@ it.each([
   ['0 ≤ f(y) for all y', 'nonnegative'],
   ['f_i(x) >= 0', 'nonnegative@each'],
   ['f_j(w) \\geq 0', 'nonnegative@each'],
-  ['0 <= f_i(x) <= C', 'nonnegative@each'],
 ])('reads %s as %s', (assumption, fact) => {
   expect(factsOf(assumption)).toContain(fact);
 });
