@@ -48,6 +48,7 @@ import { expectFew, withinMemory } from './gram/memory.js';
 import { tiltable } from './gram/tilt.js';
 import type { Run } from './query/claimSides.js';
 import { expectBoundedByMoments, type Goal, goalOf } from './query/goal.js';
+import { expectNoOffset, withOffset } from './query/offset.js';
 import { type ReadQuestion, readQuestion, type WorstCaseQuery } from './query/query.js';
 import { startConditions, startOf } from './query/starts.js';
 import type { Symbols } from './query/symbols.js';
@@ -98,6 +99,9 @@ export function pose(
 
   // Run the method, and turn the sides of the claim into the objective and the bound.
   const sides = runSymbolically(problem, question, listen, sizeLimit);
+  expectNoOffset(underTest.theorem, sides, () =>
+    runSymbolically(declareProblem(question, query), question, (_, plain) => withOffset(plain), sizeLimit, 1),
+  );
   const goal = goalOf(question.is, sides, question.isSize, space, query.term);
   expectBoundedByMoments(underTest.theorem.claims[question.claim], goal, functions);
   const { objective, unit, left, least, squared, measuredRight } = goal;
@@ -191,9 +195,15 @@ function declareProblem({ premises, units, polyak }: ReadQuestion, query: WorstC
 const MOST_IMPOSED = 50;
 
 /** Runs the method on symbolic vectors, and returns both sides of the claim. */
-function runSymbolically(symbolic: SymbolicProblem, question: ReadQuestion, listen: Listener, sizeLimit: number) {
+function runSymbolically(
+  symbolic: SymbolicProblem,
+  question: ReadQuestion,
+  listen: Listener,
+  sizeLimit: number,
+  minimum = 0,
+) {
   const { space, start, functions, oracle, hasSolution } = symbolic;
-  const problem: Problem = { dim: 1, start, minimizer: hasSolution ? [1] : undefined, minimum: 0, facts: {} };
+  const problem: Problem = { dim: 1, start, minimizer: hasSolution ? [1] : undefined, minimum, facts: {} };
   const interpretation = {
     space,
     oracle: listen(space, oracle, start, functions),
