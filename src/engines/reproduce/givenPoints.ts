@@ -42,7 +42,14 @@ export function joinPoints(jobs: readonly PlannedJob[], heading: Heading, loaded
     claim,
     underTest,
     ablation: findAblation(original.theorem, heading.spec.without, heading.where),
-    given: { isEstimated, accuracy, isSplit: parts.shards !== undefined, doubt: whyInconclusive(last) },
+    given: {
+      isEstimated,
+      accuracy,
+      isSplit: parts.shards !== undefined,
+      doubt: whyInconclusive(last),
+      kappa: last.on.constants.L / last.on.constants.mu || Number.POSITIVE_INFINITY,
+      remedy: parts.remedy,
+    },
     casesAt: (value) => [cases.at(heading.swept === 'k' ? -1 : heading.values.indexOf(value))!],
     findContradiction() {
       const runs = jobs.map(({ plan }, i) => ({ plan, visited: monitors[i].visited }));

@@ -14,7 +14,7 @@ import { ruledOut } from '../../model/simulation/userTestCase.js';
 import { seededStreams } from '../../numerics/random.js';
 import { readBoundSlope } from './boundDecay.js';
 import { CostMeter } from './cost.js';
-import { findUnresolved, mayStall } from './decay.js';
+import { findUnresolved, mayStall, REVEALING_FALL } from './decay.js';
 import {
   type Experiment,
   FEWEST_POINTS,
@@ -75,13 +75,15 @@ export function followCurve(experiment: ChangedExperiment, limit: number): Chang
   const dense = withDensePoints({ ...experiment, casesAt: () => [longer] }, longer.parameters.T);
   // Noise can hide the slow fall along a flat direction, but no direction is slower than the bound.
   const scope = prepare(experiment.underTest, testCase, 'float64').scope as unknown as Record<string, number>;
-  const earliest = -2 / (unlessRejected(() => readBoundSlope(experiment.claim, scope)) ?? Number.NaN) || planned;
+  const earliest =
+    -REVEALING_FALL / (unlessRejected(() => readBoundSlope(experiment.claim, scope)) ?? Number.NaN) || planned;
   const isAtFloor = (points: readonly Point[]): boolean =>
     points.at(-1)!.x >= earliest && mayStall(dense, points) && hasSettled(points, planned);
   const isFinished = (points: readonly Point[]): boolean =>
     points.length >= FEWEST_POINTS && (hasDiverged(points) || isAtFloor(points));
   return {
     ...dense,
+    given: { ...dense.given!, budget: longer.parameters.T },
     findEnd: (points) => countResolved(dense, points) ?? (isFinished(points) ? points.length : undefined),
   };
 }

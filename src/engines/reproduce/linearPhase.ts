@@ -10,11 +10,15 @@
  *
  * The earlier half is left out, because the steep directions of a problem vanish first. The level counts as a floor, and
  * is subtracted, only if the curve has stopped falling there.
+ *
+ * Any curve gets a slope in this way. A line even explains 99% of the variance of log(1/k) on [T/2, T], but its slope
+ * depends on T. So `isStraight` also compares the slopes on the two halves of that range, which there differ by a third.
  */
 
 import { mean } from '../../model/library/computations/vectors.js';
 import { fitLine } from '../../numerics/fitLine.js';
-import type { Point } from './fit.js';
+import { halvesOf, type Point } from './fit.js';
+import { TOLERANCE } from './rules.js';
 
 /** The linear phase ends at most this factor above the final level. */
 const LARGEST_MARGIN = 30;
@@ -26,16 +30,25 @@ const LEVEL = { deviations: 3, rounding: 1e-6 };
 const SETTLED_LENGTH = 8;
 /** A shorter phase may be one lucky step. */
 const SHORTEST_PHASE = 8;
+/** A curve without a floor gets the whole tolerance for its slopes only if its logarithm falls by this much. */
+const FULL_FALL = 2;
+/**
+ * A phase that ends at a floor at k = T is too noisy for a fine test, so [T/4, T/2] is compared with [T/2, T]. Their slopes
+ * differ by 100% for a power law, and this is half of that.
+ */
+const TOLERANCE_ABOVE_FLOOR = 0.5;
 
 export interface LinearPhase {
   /** The points to which the slope is fitted. */
   readonly fitted: readonly Point[];
+  /** The points that must lie on a line. They extend the fitted ones to the end of the run, or back from a floor. */
+  readonly tested: readonly Point[];
   /** The logarithm of the factor per iteration. */
   readonly slope: number;
   /** The level at which the curve has stopped falling. */
   readonly floor?: number;
-  /** Whether the slope is a rate. Otherwise the curve starts near its floor, or reaches it at once. */
-  readonly isRate: boolean;
+  /** False if the curve starts near its floor, or reaches it at once. */
+  readonly hasFallen: boolean;
 }
 
 /** Selects the second half of the iterations, and at least two points. */
@@ -64,7 +77,7 @@ function isLevel(tail: readonly Point[]): boolean {
  */
 export function fitLinearPhase(points: readonly Point[], mayStall: boolean): LinearPhase {
   const tail = laterHalf(points);
-  const withoutFloor = { fitted: tail, slope: fitLogarithms(tail).slope, isRate: true };
+  const withoutFloor = { fitted: tail, tested: tail, slope: fitLogarithms(tail).slope, hasFallen: true };
   if (!mayStall || tail.length < 3) return withoutFloor;
 
   const level = mean(tail.map(({ measured }) => measured));
@@ -73,9 +86,43 @@ export function fitLinearPhase(points: readonly Point[], mayStall: boolean): Lin
   const margin = Math.min(LARGEST_MARGIN, Math.sqrt(Math.sqrt(fall)));
   const end = points.findIndex(({ measured }) => measured < margin * level);
   const floor = isLevel(tail) ? level : undefined;
-  if (!(fall >= LEAST_FALL && end >= 2)) return { ...withoutFloor, floor, isRate: false };
+  if (!(fall >= LEAST_FALL && end >= 2)) return { ...withoutFloor, floor, hasFallen: false };
   const fitted = laterHalf(points.slice(0, end));
-  return { fitted, slope: fitLogarithms(fitted, floor).slope, floor, isRate: true };
+  const tested =
+    floor === undefined
+      ? points.slice(end - fitted.length)
+      : points.slice(0, end).filter(({ x }) => x >= fitted[0].x / 2);
+  return { fitted, tested, slope: fitLogarithms(fitted, floor).slope, floor, hasFallen: true };
+}
+
+/** The slope on the later half of the tested points, minus that on the earlier half. It is positive if a fall slows down. */
+export function bendOf({ tested, floor }: Pick<LinearPhase, 'tested' | 'floor'>): number {
+  const [earlier, later] = halvesOf(tested).map((half) => fitLogarithms(half, floor).slope);
+  return later - earlier;
+}
+
+function standardErrorOfSlope(points: readonly Point[], floor?: number): number {
+  const { slope, determination } = fitLogarithms(points, floor);
+  return Math.abs(slope) * Math.sqrt((1 / determination - 1) / (points.length - 2)) || 0;
+}
+
+/**
+ * Tests whether the slopes on both halves of the tested points agree.
+ *
+ * @param interval - For random runs: the half-width of the 95% interval of {@link bendOf}.
+ */
+export function isStraight(phase: LinearPhase, interval = 0): boolean {
+  const { tested, slope, floor } = phase;
+  const errors = halvesOf(tested).map((half) => standardErrorOfSlope(half, floor));
+  // In a curve that never rises, the error of one half may come from a kink.
+  const swings = tested.some(({ measured }, i) => measured > tested[i - 1]?.measured);
+  const scatter = LEVEL.deviations * (swings ? mean(errors) : Math.min(...errors));
+  const tolerance =
+    (floor === undefined ? TOLERANCE : TOLERANCE_ABOVE_FLOOR) * Math.abs(slope) + Math.max(scatter, interval || 0);
+  // The slope of a sum of exponentials changes in proportion to its fall, so every such sum is straight for a while.
+  const fall = Math.abs(fitLogarithms(tested, floor).slope) * (tested.at(-1)!.x - tested[0].x);
+  const share = floor === undefined ? Math.min(1, fall / FULL_FALL) : 1;
+  return Math.abs(bendOf(phase)) <= share * tolerance;
 }
 
 /**
@@ -84,8 +131,8 @@ export function fitLinearPhase(points: readonly Point[], mayStall: boolean): Lin
  * @param expected - The length of the linear phase that is assumed for a curve that has hardly fallen.
  */
 export function hasSettled(points: readonly Point[], expected: number): boolean {
-  const { fitted, floor, isRate } = fitLinearPhase(points, true);
-  const length = Math.max(SHORTEST_PHASE, isRate ? fitted.at(-1)!.x : expected);
+  const { fitted, floor, hasFallen } = fitLinearPhase(points, true);
+  const length = Math.max(SHORTEST_PHASE, hasFallen ? fitted.at(-1)!.x : expected);
   return floor !== undefined && points.at(-1)!.x >= SETTLED_LENGTH * length;
 }
 

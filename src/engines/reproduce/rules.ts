@@ -10,6 +10,10 @@ export interface Fit {
   readonly boundSlope: number;
   /** The half-width of the 95% interval, if the runs are random. */
   readonly interval?: number;
+  /** The same for the change of the slope along a linear phase. */
+  readonly bendInterval?: number;
+  /** Whether the error has fallen to the accuracy of the optimum. */
+  readonly isSolved?: boolean;
 }
 
 export interface Judgment {

@@ -1,11 +1,12 @@
 /** Tests the fit of a linear rate on generated curves with a known factor, floor and noise, and the factor of a formula. */
 
 import * as fc from 'fast-check';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { hasFloor, readBoundSlope } from '../../../src/engines/reproduce/boundDecay.js';
-import { logSpaced, NO_BOUND } from '../../../src/engines/reproduce/definition.js';
+import { fitSlope, whyNoRate } from '../../../src/engines/reproduce/decay.js';
+import { type Experiment, logSpaced, NO_BOUND } from '../../../src/engines/reproduce/definition.js';
 import type { Point } from '../../../src/engines/reproduce/fit.js';
-import { fitLinearPhase, hasSettled } from '../../../src/engines/reproduce/linearPhase.js';
+import { fitLinearPhase, hasSettled, isStraight } from '../../../src/engines/reproduce/linearPhase.js';
 import { parseFormula } from '../../../src/language/check/formula.js';
 import { stream } from '../../../src/numerics/random.js';
 
@@ -32,8 +33,8 @@ it.each([
   const property = fc.property(powerOfTen(-3.5, -1), powerOfTen(-10, -2), fc.nat(), (speed, level, seed) => {
     const random = stream(seed);
     const points = follow((k) => (Math.exp(-speed * k) + level) * Math.exp(noise * random.normal()));
-    const { slope, floor, isRate } = fitLinearPhase(points, true);
-    expect(isRate).toBe(true);
+    const { slope, floor, hasFallen } = fitLinearPhase(points, true);
+    expect(hasFallen).toBe(true);
     expect(Math.abs(slope / speed + 1)).toBeLessThan(tolerance);
     expect(Math.abs(floor! / level - 1)).toBeLessThan(tolerance / 2);
     expect(points.at(-1)!.x).toBeLessThan((10 * -Math.log(level)) / speed);
@@ -43,7 +44,7 @@ it.each([
 
 it('gives a curve that starts at its floor no rate', () => {
   const points = follow((k) => 0.9 ** k + 1);
-  expect(fitLinearPhase(points, true)).toMatchObject({ isRate: false, floor: expect.closeTo(1, 9) });
+  expect(fitLinearPhase(points, true)).toMatchObject({ hasFallen: false, floor: expect.closeTo(1, 9) });
 });
 
 it.each([
@@ -52,6 +53,80 @@ it.each([
   ['a fast and then a slow factor', (k: number) => 0.5 ** k + 0.001 * 0.9999 ** k],
 ])('sees no floor in %s', (_, curve) => {
   expect(follow(curve).length).toBe(ITERATIONS.length);
+});
+
+describe('the test of a linear rate', () => {
+  const upTo = (T: number, curve: (k: number) => number): Point[] =>
+    logSpaced(1, T, Math.ceil(16 * Math.log2(T))).map((k) => ({ x: k, measured: curve(k), bound: 1 }));
+
+  /** Judges a run of T iterations under a bound with the given slope. */
+  function judge(T: number, curve: (k: number) => number, boundSlope: number, bound = 'q^k') {
+    const given = { accuracy: 0, kappa: 1e6, remedy: '--standardize' };
+    const experiment = {
+      swept: 'k',
+      spec: {},
+      claim: { ...NO_BOUND, right: parseFormula(bound) },
+      given,
+    } as Experiment;
+    const points = upTo(T, curve);
+    const fitted = fitSlope(experiment, points);
+    return { fitted, reason: whyNoRate(experiment, { points, fitted, boundSlope }) };
+  }
+
+  it('gives a power law no factor, at any horizon and even if its bound has fallen', () => {
+    const property = fc.property(powerOfTen(-1, 0.3), powerOfTen(1.3, 5), fc.boolean(), (power, length, mayStall) => {
+      const T = Math.round(length);
+      const { reason } = judge(T, (k) => k ** -power, -10 / T, mayStall ? 'q^k + 1' : 'q^k');
+      expect(reason).toMatch(new RegExp(`(slowing down at k = ${T}|hardly falls).* try --standardize`));
+    });
+    fc.assert(property);
+  });
+
+  it('gives a sum of exponentials the factor of its slowest term, or none', () => {
+    const terms = fc.array(fc.tuple(powerOfTen(-6, -1), powerOfTen(-0.5, 0)), { minLength: 1, maxLength: 5 });
+    let factors = 0;
+    const property = fc.property(terms, powerOfTen(1.5, 6), (all, length) => {
+      // Terms with similar speeds cannot be told apart, so the slowest is at least three times as slow as the others.
+      const slowest = Math.min(...all.map(([speed]) => speed)) / 3;
+      const curve = (k: number) => all.reduce((sum, [speed, size]) => sum + size * Math.exp(-speed * k), 0);
+      const T = Math.round(length);
+      const { fitted, reason } = judge(T, (k) => curve(k) + Math.exp(-slowest * k), -slowest / 2);
+      if (slowest * T > 4) expect(reason).toBeUndefined();
+      if (reason) return;
+      factors++;
+      expect(Math.abs(fitted / slowest + 1)).toBeLessThan(0.1);
+    });
+    fc.assert(property, { numRuns: 300 });
+    expect(factors).toBeGreaterThan(30);
+  });
+
+  it.each<[string, (k: number) => number, number, RegExp | undefined]>([
+    ['a line that hardly falls, like its bound', (k) => Math.exp(-1e-6 * k), -1e-6, undefined],
+    ['a line that may hide a flat direction', (k) => 0.97 ** k + 1e-9, -1e-6, /may still slow down/],
+    ['the same without a bound', (k) => 0.97 ** k + 1e-9, Number.NaN, /may still slow down/],
+    ['a line down to the rounding error', (k) => 0.8 ** k, -1e-6, undefined],
+    ['a sum that has hardly fallen', (k) => 1 + Math.exp(-1e-4 * k), -1, /slowing down at k = 300/],
+    ['a kink near the end', (k) => 0.95 ** Math.min(k, 250), -1, /slowing down at k = 300/],
+    ['a superlinear fall', (k) => Math.exp(-1e-4 * k * k), -1, /speeding up/],
+    ['a line with an oscillation', (k) => 0.95 ** k * (1.5 + Math.sin(k)), -0.05, undefined],
+  ])('judges %s', (_, curve, boundSlope, expected) => {
+    expect(judge(300, curve, boundSlope).reason).toEqual(expected && expect.stringMatching(expected));
+  });
+
+  it('tests the rest of the run if the linear phase ends above a slower fall', () => {
+    expect(judge(300, (k) => 0.5 ** k + 1e-6 * 0.999 ** k, -1, 'q^k + 1').reason).toContain('slowing down at k = 300');
+  });
+
+  it.each([0, 0.05])('tells a line from a power law above a floor, under the relative noise %d', (noise) => {
+    const countStraight = (fall: (k: number) => number): number =>
+      Array.from({ length: 40 }, (_, seed) => stream(seed)).filter((random) => {
+        const points = upTo(1e6, (k) => (fall(k) + 1e-6) * Math.exp(noise * random.normal()));
+        return isStraight(fitLinearPhase(points, true));
+      }).length;
+    expect(countStraight((k) => 0.99 ** k)).toBe(40);
+    // The test is statistical, and may miss 5%.
+    expect(countStraight((k) => k ** -3)).toBeLessThanOrEqual(noise > 0 ? 2 : 0);
+  });
 });
 
 it.each([

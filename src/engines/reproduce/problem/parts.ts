@@ -63,6 +63,8 @@ export interface ProblemParts {
   readonly warnings?: readonly string[];
   /** How the columns were read, and whether their scales differ, in sentences. */
   readonly notes?: readonly string[];
+  /** The option that is most likely to improve the condition number, such as '--standardize'. */
+  readonly remedy?: string;
   /** Builds the problem without its workers and their network, if the rows are split among them at random. */
   readonly pooled?: () => ProblemParts;
   /** Set if a stochastic method cannot afford a full gradient in every iteration for its measure. */
