@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { nameCell } from '../../src/api/experiments/cells.js';
 import type { ExperimentOptions } from '../../src/api/experiments/experimentOptions.js';
 import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
+import type { DataProblemOptions } from '../../src/api/problem/problem.js';
 import { listCells } from '../../src/api/survey/rows.js';
 import { BoundlabError } from '../../src/common/errors.js';
 import type { Reproduction } from '../../src/engines/reproduce/reproduction.js';
@@ -13,12 +14,33 @@ import { library } from '../support/library.js';
 import { oneIn } from '../support/tiers.js';
 
 type Values = Record<string, number | string>;
+type Parts = Partial<DataProblemOptions>;
 
 /** 61 examples with 3 features, of which every seventh has the wrong label. */
 const features = Array.from({ length: 61 }, (_, i) => [1, 2, 3].map((j) => Math.sin(i * j * j + j) / j));
 const labels = features.map(([a, , c], i) => Number(a + c > 0 !== (i % 7 === 0)));
 
-const QUANTITIES = { kappa: 37, d: 5, variance: 0.0123, batch: 3, workers: 7, split: 'label', ridge: 0.03, T: 17 };
+const QUANTITIES = {
+  kappa: 37,
+  d: 5,
+  variance: 0.0123,
+  batch: 3,
+  workers: 7,
+  split: 'label',
+  network: 'star',
+  ridge: 0.03,
+  l1: 0.02,
+  T: 17,
+};
+/** Options of `Problem`. Each is compared with the same problem without its last field. */
+const PARTS: readonly Parts[] = [
+  { l1: 0.02 },
+  { constraint: { radius: 0.1 } },
+  { noise: { batch: 3 } },
+  { noise: { variance: 0.0123 } },
+  { compressor: { scenario: 'compressors/random-k', entries: 2 } },
+  { workers: 5, network: 'star' },
+];
 const STEPS = 24;
 
 /** The runs use these parameters, but do not depend on them near the values of the cell. */
@@ -66,6 +88,7 @@ function usedValue(result: Reproduction, name: string): number | string | undefi
   if (name === 'kappa') return constants.L / constants.mu || undefined;
   if (name === 'batch') return /batches of (\d+)/.exec(noise!)?.[1] ?? 1;
   if (name === 'variance') return /variance ([\d.e-]+)$/.exec(noise!)?.[1] ?? 0;
+  if (name === 'network') return /(\w+) graph/.exec(setting.join())?.[1] ?? 'none';
   if (name === 'split') return /split by (\w+)/.exec(setting.join())?.[1] ?? 'random';
   return constants[name] ?? printed[name];
 }
@@ -80,6 +103,7 @@ function listDefects(base: Reproduction, name: string, value: number | string, r
     ([symbol, text]) => symbol in result.constants && Math.abs(Number(text) / result.constants[symbol] - 1) > 0.01,
   );
   return [
+    name === 'l1' && 'is accepted without a proximal step',
     // A parameter may occur only in the bound.
     isSame(measuredOf) && (name in QUANTITIES || isSame(boundsOf)) && 'changes nothing',
     used !== value && shortValue(Number(used)) !== shortValue(Number(value)) && `runs with ${used}`,
@@ -87,15 +111,23 @@ function listDefects(base: Reproduction, name: string, value: number | string, r
   ].filter(Boolean);
 }
 
+function isIgnored(parts: Parts, base: Reproduction, runWith: (parts: Parts) => Reproduction | BoundlabError): boolean {
+  const result = runWith(parts);
+  if (result instanceof BoundlabError) return !result.advice;
+  // No cell has a proximal step. A penalty would change the measured gap, but not the iterates.
+  if (parts.l1 ?? parts.constraint) return true;
+  const without = parts.workers ? (runWith({ workers: parts.workers }) as Reproduction) : base;
+  return String(measuredOf(result)) === String(measuredOf(without));
+}
+
 const cells = listCells().filter(({ rate }) => rate);
 
 describe.each(['its own problem', 'data'])('on %s', (place) => {
   it.each(cells.map((cell) => [nameCell(cell), cell] as const))('each setting of %s takes effect', (name, cell) => {
     const { training, method, problem } = library.theorems[cell.theorem];
-    const on =
-      place === 'data'
-        ? Problem.fromData(features, labels, { loss: 'logistic', ridge: training ? 0 : 0.01 })
-        : undefined;
+    const problemWith = (parts: Parts) =>
+      Problem.fromData(features, labels, { loss: 'logistic', ridge: training ? 0 : 0.01, ...parts });
+    const on = place === 'data' ? problemWith({}) : undefined;
     const [size] = Object.keys(cell.rate!.sweep);
     const sweep: ExperimentOptions['sweep'] = training
       ? { [size]: [2, 9] }
@@ -116,6 +148,10 @@ describe.each(['its own problem', 'data'])('on %s', (place) => {
         .filter((defect) => defect !== 'changes nothing' || INERT[name] !== setting)
         .map((defect) => `${setting} = ${value} ${defect}`);
     });
-    expect(defects).toEqual([]);
+    const runWith = (parts: Parts) => attempt(name, { ...options, on: problemWith(parts), set: horizon });
+    const ignored = oneIn(3, PARTS, (parts) => `${name} ${JSON.stringify(parts)}`).filter(
+      (parts) => on && isIgnored(parts, base, runWith),
+    );
+    expect([...defects, ...ignored]).toEqual([]);
   });
 });

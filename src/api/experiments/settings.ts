@@ -13,15 +13,19 @@
 import type { Control } from '../../common/control.js';
 import { checkFields, integer } from '../../common/validateFields.js';
 import type { Curve } from '../../engines/reproduce/curves/curve.js';
-import type { PlannedJob } from '../../engines/reproduce/curves/runCurves.js';
+import { assumesPenalty, type PlannedJob } from '../../engines/reproduce/curves/runCurves.js';
 import { USUAL_WORKERS } from '../../engines/reproduce/curves/trainingRuns.js';
 import { findWorkerCount } from '../../engines/reproduce/curves/workerRows.js';
 import { sweepsIterations } from '../../engines/reproduce/definition.js';
+import type { Graph } from '../../engines/reproduce/problem/graph.js';
+import { buildPart, hasActivePenalty, type ProblemParts, withGraph } from '../../engines/reproduce/problem/parts.js';
+import { PENALTY_OPTIONS } from '../../engines/reproduce/problem/penalty.js';
 import { shortValue } from '../../engines/reproduce/setting.js';
 import { allConstants } from '../../engines/reproduce/tuning.js';
 import { evaluate, freeSymbols } from '../../language/ir/formula.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
+import type { Network } from '../../model/problems/problem.js';
 import { constantShape } from '../../model/reader/proposals/families.js';
 import { inEngineSymbols, symbolText } from '../../model/simulation/describe.js';
 import { evaluateGiven, type GivenValues } from '../../model/simulation/givenValues.js';
@@ -34,7 +38,7 @@ import { assumedParts, hasWorkers, type Request, RING, reject, ringOf } from './
 import { LENGTH_OPTIONS, UNITS } from './run.js';
 
 /** These quantities are set last and in this order, since the dimension and the other fields change them. */
-const DEPENDENT = ['workers', 'split', 'kappa', 'variance'];
+const DEPENDENT = ['workers', 'split', 'kappa', 'variance', 'network'];
 /** In each pair, the second would undo the first. */
 const EXCLUSIVE = [
   ['batch', 'variance'],
@@ -64,18 +68,38 @@ export function quantityOf(curve: Curve, name: string): string {
 }
 
 /** Says why the runs of a theorem would not notice a quantity of the problem. In a comparison, another curve may. */
-export function whyUnused({ curve, isCompared }: Request, name: string): string | undefined {
+export function whyUnused(
+  { curve, isCompared }: Pick<Request, 'curve' | 'isCompared'>,
+  name: string,
+): string | undefined {
   if (!curve.loaded || isCompared) return undefined;
-  const { training } = curve.loaded.theorem;
+  const { theorem, library } = curve.loaded;
+  const { training } = theorem;
   const assumed = assumedParts(curve);
-  const hasNoise = assumed.some(({ axis }) => axis === 'noise');
+  const assumes = (part: string): boolean => assumed.some(({ axis }) => axis === part);
+  const hasNoise = assumes('noise');
   const readsComponents = training ? training.hasWorkers : assumed.some(({ fact }) => fact === 'finite-sum');
   if (name === 'workers' && !readsComponents && !workerCountOf(curve)) return 'this method has no workers';
   if (name === 'split' && !readsComponents && !(workerCountOf(curve) && hasNoise && !training))
     return 'this method has no workers with their own rows';
-  if (name === 'variance' && training) return 'the noise of this method comes from its training set';
-  if ((name === 'variance' || name === 'batch') && !training && !hasNoise) return 'this theorem has no noise';
+  if (['variance', 'noise'].includes(name) && training) return 'the noise of this method comes from its training set';
+  if (['variance', 'noise', 'batch'].includes(name) && !training && !hasNoise)
+    return readsComponents ? 'this method chooses its own examples' : 'this theorem has no noise';
+  if (name === 'network' && !assumes(name)) return 'this method does not gossip';
+  if (name === 'compressor' && !assumes(name)) return 'this method does not compress';
+  if (PENALTY_OPTIONS.includes(name) && !assumesPenalty(theorem, library)) return 'this method has no proximal step';
   return undefined;
+}
+
+/** @throws {@link DefinitionError} if `explain` has a reason why a part of the user's problem has no effect. */
+export function expectUsedParts(parts: ProblemParts, explain: (part: string) => string | false | undefined): void {
+  const { noise, network, compressor } = parts.instance;
+  const given = { [parts.batch ? 'batch' : 'noise']: noise, network, compressor, penalty: hasActivePenalty(parts) };
+  for (const [name, part] of Object.entries(given)) {
+    const reason = part && explain(name);
+    if (reason)
+      reject('on', `${reason}, so the problem's ${name} would have no effect`, 'Build the problem without it.');
+  }
 }
 
 /** Lists the names that can be set or swept. */
@@ -85,7 +109,8 @@ export function listSettings(request: Request, problem: Problem): string[] {
   const parameters = theorem ? parameterNames(theorem).map((name) => symbolText(theorem, name)) : [];
   const sequences = theorem?.proposals.families.map(({ name }) => name) ?? [];
   const workers = workerCountOf(curve) || hasWorkers(curve) ? ['workers'] : [];
-  const quantities = [...workers, ...knobsOf(problem)].filter((name) => !whyUnused(request, name));
+  const network = problem.parts.instance.network ? ['network'] : [];
+  const quantities = [...workers, ...network, ...knobsOf(problem)].filter((name) => !whyUnused(request, name));
   return [...new Set([...parameters, ...sequences, ...quantities])];
 }
 
@@ -134,17 +159,19 @@ export function applySettings(request: Request, base: Problem, given: GivenValue
 }
 
 const isQuantity = (problem: Problem, name: string): boolean =>
-  [...knobsOf(problem), 'workers', 'split', 'batch', 'variance'].includes(name);
+  [...knobsOf(problem), 'workers', 'split', 'network', 'batch', 'variance'].includes(name);
 
 function varyProblem(request: Request, problem: Problem, name: string, value: number | string, control?: Control) {
   const where = `set, ${name}`;
   const choices = (): string => `Choose from ${listSettings(request, problem).join(', ')}.`;
   const unused = whyUnused(request, name);
   if (unused) reject(where, `${unused}, so the value would have no effect`, choices());
-  if (name === 'split' || name === 'workers') validateOptions({ [name]: value }, [name]);
+  if (['split', 'workers', 'network'].includes(name)) validateOptions({ [name]: value }, [name]);
   else if (typeof value !== 'number') reject(where, 'a quantity of the problem must be a number');
 
   const { shards, instance, library } = problem.parts;
+  const nodes = name === 'network' && (buildPart<Network>(problem.parts, 'network')?.nodes ?? shards?.length);
+  if (nodes) return Problem.fromParts(withGraph(problem.parts, nodes, value as Graph));
   const isTrainedOnRing = request.curve.loaded?.theorem.training && instance.network?.scenario === RING;
   const vary = (to: number | string): Problem => Problem.recipeOf(problem)!.vary(name, to, control);
   if (name === 'workers' && isTrainedOnRing)
@@ -226,9 +253,9 @@ function rejectName(request: Request, problem: Problem, name: string, value: num
 /** @throws {@link DefinitionError} if a planned run does not have the value that was set for one of its symbols. */
 export function expectUsed({ plan, parts }: PlannedJob, given: GivenValues): void {
   const { underTest, testCase } = plan;
-  if ('batch' in given && !testCase.instance.noise && given.batch !== 1)
+  if (underTest.theorem.training && (parts.batch ?? 1) > 1 && !testCase.instance.noise)
     reject(
-      'set, batch',
+      'batch',
       'this method chooses its own examples, so the value would have no effect',
       `Its parameters are ${parameterNames(underTest.theorem).join(', ')}.`,
     );

@@ -14,11 +14,19 @@ export interface ChangedExperiment extends Experiment {
   readonly last: PlannedJob;
   /** After the runs: describes an assumption of the user's function that is false at their iterates. */
   findContradiction(): string | undefined;
+  /** After the runs: whether the method has never called the oracle of this part of the problem. */
+  ignores(part: string): boolean;
 }
 
 type Heading = Pick<Experiment, 'spec' | 'swept' | 'values' | 'where' | 'law'>;
 
 const OUTSIDE = 'a network is outside the hypotheses';
+const ORACLES: Readonly<Record<string, 'sample' | 'prox' | 'network'>> = {
+  batch: 'sample',
+  noise: 'sample',
+  penalty: 'prox',
+  network: 'network',
+};
 
 /**
  * @param jobs - One for each value, or one for all values of k.
@@ -51,6 +59,7 @@ export function joinPoints(jobs: readonly PlannedJob[], heading: Heading, loaded
       remedy: parts.remedy,
     },
     casesAt: (value) => [cases.at(heading.swept === 'k' ? -1 : heading.values.indexOf(value))!],
+    ignores: (part) => part in ORACLES && monitors.every(({ meter }) => !meter.calls[ORACLES[part]]),
     findContradiction() {
       const runs = jobs.map(({ plan }, i) => ({ plan, visited: monitors[i].visited }));
       const isDeclared = parts.source === 'function' && bounded !== undefined;

@@ -160,7 +160,7 @@ export function withOptions(
     if (axis === 'network') expectNodes(parts, host);
     if (typeof choice === 'object' && 'scenario' in choice) parts = withChoice(parts, host, axis, choice);
     else if (axis === 'noise') parts = withNoise(parts, host, choice as object, batchesOf);
-    else if (axis === 'network') parts = withGraph(parts, host, choice as Graph);
+    else if (axis === 'network') parts = withGraph(parts, host.components!.length, choice as Graph);
     else throw new DefinitionError({ where: axis, problem: 'the field "scenario" is missing' });
   }
   return parts;
@@ -175,8 +175,9 @@ function expectNodes({ source, shards }: ProblemParts, { components }: Problem):
   });
 }
 
-function withGraph(parts: ProblemParts, { components }: Problem, graph: Graph): ProblemParts {
-  const network = buildNetwork(graph, components!.length);
+/** Adds a network, or replaces that of the parts. */
+export function withGraph(parts: ProblemParts, nodes: number, graph: Graph): ProblemParts {
+  const network = buildNetwork(graph, nodes);
   const title = `${typeof graph === 'string' ? graph : 'your'} graph, rho = ${shortValue(network.facts.mixing[0])}`;
   return withPart(parts, 'network', title, network);
 }
@@ -223,6 +224,12 @@ function oneComponent({ library }: ProblemParts, host: Problem): Noise {
     .map((scenario) => scenario.build({}, { ...host, facts }) as Noise);
   const merged = Object.assign({}, UNIFORM_SAMPLING.facts, ...models.map((noise) => noise.facts));
   return { ...UNIFORM_SAMPLING, facts: merged, constants: models[0]?.constants };
+}
+
+/** Tests whether the problem has a term h that may move the optimum away from that of f. */
+export function hasActivePenalty(parts: ProblemParts): boolean {
+  const { proximal, facts } = buildPart<Problem>(parts, 'objective')!;
+  return proximal !== undefined && !facts.minimizer;
 }
 
 /** Gives a problem without a penalty the term h = 0, whose proximal step is the identity. */
