@@ -6,13 +6,12 @@ import { listed } from '../../common/suggestions.js';
 import {
   type Dataset,
   expectWithinLimit,
+  identifiesRows,
   isAscending,
   isUsable,
-  MAX_SKIPPED,
   NumberList,
   notANumber,
   parseNumber,
-  resemblesRowNumbers,
 } from './dataset.js';
 
 /** Each kind is also the name of the option that declares it. */
@@ -23,6 +22,8 @@ export type ColumnKind = (typeof COLUMN_KINDS)[number];
 const MIN_IDENTIFIERS = 3;
 /** Text with more distinct values than this fraction of the rows may be identifiers with a few duplicates. */
 const MAX_DISTINCT = 0.8;
+/** Row numbers may skip this fraction of their values, because published data sets often have rows removed. */
+const MAX_SKIPPED = 0.1;
 
 /** The cells of one column, other than the labels and the weights. */
 export class Column {
@@ -139,15 +140,28 @@ export function encodeColumns(
     });
   });
   const width = features.length;
-  expectWithinLimit(where, 'stored entries', rows * width, 'Omit categories with many levels with --identifiers.');
+  expectWithinLimit(
+    where,
+    'stored entries',
+    rows * width,
+    adviseOnSize(columns.filter((_, j) => kinds[j] === 'categories')),
+  );
   const values = new Float64Array(rows * width);
   for (let i = 0; i < rows; i++) for (let j = 0; j < width; j++) values[i * width + j] = features[j].at(i);
   return {
     matrix: { rows, columns: width, values },
     featureNames: features.map(({ name }) => name),
     notes: describeKinds(descriptions),
-    warnings: columns.flatMap((column, j) => rowNumberWarnings(column, kinds[j])),
+    warnings: columns.flatMap((column, j) => identifierWarnings(column, kinds[j])),
   };
+}
+
+/** Only one-hot encoding can make a table larger than its file. */
+function adviseOnSize(categories: readonly Column[]): string | undefined {
+  const [largest] = categories.toSorted((a, b) => b.codes.size - a.codes.size);
+  if (!largest) return undefined;
+  const { name, codes, position } = largest;
+  return `Column ${name} has ${codes.size} levels, each of which becomes a feature. Leave it out with --identifiers ${position + 1}.`;
 }
 
 function describeKinds({ numbers, categories, identifiers }: Record<ColumnKind, string[]>): string[] {
@@ -159,11 +173,14 @@ function describeKinds({ numbers, categories, identifiers }: Record<ColumnKind, 
   return [...notes, 'Change this with --numbers, --categories or --identifiers.'];
 }
 
-/** Row numbers are only a guess: a column that was kept may be one, and a column that was left out may be a time. */
-function rowNumberWarnings({ name, position, values, codes, declared }: Column, kind: ColumnKind): string[] {
-  if (declared || codes.size > 0) return [];
+/** Identifiers are only a guess: a column that was kept may be one, and a column that was left out may be a time. */
+function identifierWarnings({ name, position, values, codes, declared }: Column, kind: ColumnKind): string[] {
+  if (declared || kind === 'categories') return [];
+  if (codes.size > 0) return [`Column ${name} has a different text in each row, and is left out.`];
   if (kind === 'identifiers')
     return [`Column ${name} numbers the rows, and is left out. If it is a feature, add --numbers ${position + 1}.`];
-  if (!resemblesRowNumbers(values.length, (row) => values[row])) return [];
-  return [`Column ${name} looks like row numbers. If it is not a feature, add --identifiers ${position + 1}.`];
+  if (!identifiesRows(values.length, (row) => values[row])) return [];
+  return [
+    `Column ${name} looks like row numbers or identifiers. If it is not a feature, add --identifiers ${position + 1}.`,
+  ];
 }

@@ -86,18 +86,21 @@ export function notANumber(where: string, what: string, value: unknown, advice?:
 
 /** With fewer rows, a feature too often looks like row numbers by chance. */
 const MIN_NUMBERED_ROWS = 10;
-/** Row numbers may skip this fraction of their values, because published data sets often have rows removed. */
-export const MAX_SKIPPED = 0.1;
+/** Distinct values are suspect if random integers in their range would have this many repetitions. */
+const EXPECTED_REPETITIONS = 3;
+/** Integers from this size on are more often codes than counts. */
+const SMALLEST_CODE = 1e5;
 
-/** Tests for distinct integers that ascend, as in a sample of numbered rows, or fill a range, as after shuffling. */
-export function resemblesRowNumbers(rows: number, at: (row: number) => number): boolean {
+/** Tests for distinct integers that ascend like row numbers, are too dense to differ by chance, or are long codes. */
+export function identifiesRows(rows: number, at: (row: number) => number): boolean {
   if (rows < MIN_NUMBERED_ROWS) return false;
   for (let row = 0; row < rows; row++)
     if (!Number.isInteger(at(row)) || (row > 0 && at(row) === at(row - 1))) return false;
   const values = new Float64Array(rows).map((_, row) => at(row));
   if (isAscending(values)) return true;
   values.sort();
-  return isAscending(values) && values[rows - 1] - values[0] < (1 + MAX_SKIPPED) * rows;
+  const repetitions = rows ** 2 / (2 * (values[rows - 1] - values[0]));
+  return isAscending(values) && (repetitions >= EXPECTED_REPETITIONS || values[rows >> 1] >= SMALLEST_CODE);
 }
 
 export const isAscending = (values: Float64Array): boolean =>
@@ -160,8 +163,10 @@ export function datasetFromArrays(name: string, { features, labels, weights }: D
 
 function rowNumberWarnings({ rows, columns, values }: DataMatrix): string[] {
   return Array.from({ length: columns }, (_, j) => j)
-    .filter((j) => resemblesRowNumbers(rows, (row) => values[row * columns + j]))
-    .map((j) => `Column ${j}, counted from 0, looks like row numbers. If it is not a feature, remove it.`);
+    .filter((j) => identifiesRows(rows, (row) => values[row * columns + j]))
+    .map(
+      (j) => `Column ${j}, counted from 0, looks like row numbers or identifiers. If it is not a feature, remove it.`,
+    );
 }
 
 function denseMatrix(name: string, features: readonly ArrayLike<number>[], locate: Dataset['locate']): DataMatrix {

@@ -72,6 +72,9 @@ describe('reading data', () => {
     ['from 2001', (i: number) => 2001 + i, 1],
     ['shuffled', (i: number) => (5 * i) % 12, 1],
     ['sampled', (i: number) => 7 * i + (i % 3), 1],
+    ['customer numbers', (i: number) => 15_000_000 + ((7919 * i * i) % 900_001), 1],
+    ['shuffled with gaps', (i: number) => 500 + ((7 * i) % 19), 1],
+    ['large, but repeated', (i: number) => 15_000_000 + 7919 * (i % 11), 0],
     ['repeated', (i: number) => i % 11, 0],
     ['scattered', (i: number) => (37 * i) % 100, 0],
     ['fractions', (i: number) => i / 2, 0],
@@ -80,6 +83,18 @@ describe('reading data', () => {
     expect(model(withColumn(cells)).warnings).toHaveLength(count);
     expect(model({ features: cells.map((cell) => [1, cell]), labels: cells }).warnings).toHaveLength(count);
     expect(model(withColumn(cells), { numbers: ['2'] }).warnings).toEqual([]);
+  });
+
+  it('warns of text that identifies the rows, unless its kind is given', () => {
+    expect(model(withColumn([...'abcd'])).warnings).toEqual([expect.stringContaining('"row.names" has a different')]);
+    expect(model(withColumn([...'abcd']), { identifiers: ['2'] }).warnings).toEqual([]);
+  });
+
+  it('names the column whose levels exceed the limit on size', () => {
+    const rows = Array.from({ length: 10_000 }, (_, i) => `${'ab'[i % 2]},name${i % 2900},${i % 3}`);
+    const text = ['group,surname,y', ...rows].join('\n');
+    expect(() => model(text)).toThrow(/"surname" has 2900 levels.*--identifiers 2/);
+    expect(model(text, { identifiers: ['2'] }).matrix.columns).toBe(2);
   });
 
   it('keeps increasing integers that are a feature', () => {
