@@ -53,7 +53,14 @@ const INERT: Readonly<Record<string, string>> = {
   'l-bfgs:scaling': 'm',
   // M exact gradients are added, with the step size 1/M.
   'downpour:scaling': 'M',
+  // All graphs on two nodes are the same.
+  'd-psgd:scaling': 'network',
+  'matcha:scaling': 'network',
+  'al-dsgd:scaling': 'network',
 };
+
+/** Only this cell has a proximal step. In any other, a penalty would change the measured gap, but not the iterates. */
+const PROJECTING = 'sgd-decaying:strongly-convex';
 
 function attempt(cell: string, options: ExperimentOptions): Reproduction | BoundlabError {
   try {
@@ -103,7 +110,7 @@ function listDefects(base: Reproduction, name: string, value: number | string, r
     ([symbol, text]) => symbol in result.constants && Math.abs(Number(text) / result.constants[symbol] - 1) > 0.01,
   );
   return [
-    name === 'l1' && 'is accepted without a proximal step',
+    name === 'l1' && base.experiment !== PROJECTING && 'is accepted without a proximal step',
     // A parameter may occur only in the bound.
     isSame(measuredOf) && (name in QUANTITIES || isSame(boundsOf)) && 'changes nothing',
     used !== value && shortValue(Number(used)) !== shortValue(Number(value)) && `runs with ${used}`,
@@ -114,8 +121,7 @@ function listDefects(base: Reproduction, name: string, value: number | string, r
 function isIgnored(parts: Parts, base: Reproduction, runWith: (parts: Parts) => Reproduction | BoundlabError): boolean {
   const result = runWith(parts);
   if (result instanceof BoundlabError) return !result.advice;
-  // No cell has a proximal step. A penalty would change the measured gap, but not the iterates.
-  if (parts.l1 ?? parts.constraint) return true;
+  if ((parts.l1 ?? parts.constraint) && base.experiment !== PROJECTING) return true;
   const without = parts.workers ? (runWith({ workers: parts.workers }) as Reproduction) : base;
   return String(measuredOf(result)) === String(measuredOf(without));
 }

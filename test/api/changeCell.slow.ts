@@ -79,6 +79,7 @@ it.each<[string, ReproduceOptions, string]>([
   ['sgd:pl', { set: { sigma2: 1, variance: 2 } }, 'undo each other'],
   ['sgd:pl', { set: { size: 1, variance: 2 } }, 'the run would have size'],
   ['sgd:pl', { steps: 100 }, 'sweep: { k: [1, 100] }'],
+  ['d-psgd:scaling', { set: { network: 'star' } }, 'your values do not allow'],
   ['gd/barzilai-borwein-cycle', { passes: 3 }, 'no effect'],
 ])('rejects for %s the options %j', (id, options, message) => {
   expect(() => reproduce(id, options)).toThrow(message);
