@@ -5,7 +5,7 @@ import type { RowName } from '../../language/check/names.generated.js';
 import type { SurveySetting } from '../../model/definitions/surveyPosition.js';
 import type { LoadedTheorem } from '../../model/simulation/registry.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
-import { type GridCell, isMethodRow, listRates, selectRows } from '../survey/rows.js';
+import { findRow, type GridCell, isMethodRow, listRates, selectRows } from '../survey/rows.js';
 
 /** The row and the column of a cell of the survey, and for a further rate its claim. */
 export type CellName = `${RowName}:${SurveySetting}` | `${RowName}:${SurveySetting}:${string}`;
@@ -15,14 +15,16 @@ export const nameCell = ({ method, setting, principal, claim = 'other' }: GridCe
   [method, setting, ...(principal ? [] : [claim.replaceAll(' ', '-')])].join(':');
 
 export const isCellName = (name: unknown): name is CellName =>
-  typeof name === 'string' && /^[\w-]{2,}:[\w :-]*$/.test(name);
+  typeof name === 'string' &&
+  (/^[\w-]{2,}:[\w :-]*$/.test(name) || findRow(/^(.*?):[\w :-]*$/.exec(name)?.[1] ?? '') !== undefined);
 
 /** @throws {@link DefinitionError} if the row is unknown, or has no rate in that column. */
 export function findCell(name: string): GridCell {
-  const key = name.toLowerCase().replaceAll(' ', '-');
+  const [written, ...column] = name.split(':');
+  const row = findRow(written) ?? written;
+  const key = [row, ...column].join(':').toLowerCase().replaceAll(' ', '-');
   const cell = listRates().find((other) => nameCell(other).toLowerCase() === key);
   if (cell) return cell;
-  const [row] = key.split(':');
   const rows = selectRows([]).filter(isMethodRow);
   const advice = rows.includes(row)
     ? `Choose from ${listRates([row]).map(nameCell).join(', ')}.`

@@ -20,13 +20,19 @@ export function surveyKey(position: SurveyPosition): string {
   return [...place, position.id, position.claim ?? []].flat().join(':');
 }
 
+const wordsOf = (name: string): string => String(name.toLowerCase().match(/[\p{L}\p{N}]+/gu));
+
+/** Returns the key of the row with this key or printed name, such as 'SVRG, SAGA'. Case and punctuation are ignored. */
+export const findRow = (name: string): string | undefined =>
+  ROWS.find((row) => [row, surveyRows[row].name].map(wordsOf).includes(wordsOf(name)));
+
 /**
  * Returns the keys of the named rows in the order of the survey. Without a name, it returns all.
  *
  * @throws {@link InstanceError} if a name is neither a method nor a topic.
  */
 export function selectRows(names: readonly string[]): string[] {
-  const keys = names.map((name) => name.toLowerCase());
+  const keys = names.map((name) => findRow(name) ?? name);
   const unknown = keys.find((key) => !ROWS.includes(key));
   if (unknown !== undefined)
     throw new InstanceError({
