@@ -274,9 +274,9 @@ describe('a sweep over the problem', () => {
     const options = { ...classification, l1: 0.1 };
     const measured = { steps: 30, measure: 'loss' };
     const on = Problem.fromData(X, classes, options);
-    const swept = reproduce('gradientDescent', { on, sweep: { l1: [0.01, 0.1] }, ...measured });
+    const swept = reproduce('proximalGradient', { on, sweep: { l1: [0.01, 0.1] }, ...measured });
     const small = Problem.fromData(X, classes, { ...options, l1: 0.01 });
-    expect(swept.rows[0].value).toBe(run('gradientDescent', { on: small, ...measured }).curves[0].last);
+    expect(swept.rows[0].value).toBe(run('proximalGradient', { on: small, ...measured }).curves[0].last);
     expect(statuses(swept)).toEqual(['measured']);
   });
 
