@@ -161,7 +161,7 @@ function adviseOnSize(categories: readonly Column[]): string | undefined {
   const [largest] = categories.toSorted((a, b) => b.codes.size - a.codes.size);
   if (!largest) return undefined;
   const { name, codes, position } = largest;
-  return `Column ${name} has ${codes.size} levels, each of which becomes a feature. Leave it out with --identifiers ${position + 1}.`;
+  return `Column ${name} has ${codes.size} levels, each a feature. Leave it out with --identifiers ${position + 1}.`;
 }
 
 function describeKinds({ numbers, categories, identifiers }: Record<ColumnKind, string[]>): string[] {

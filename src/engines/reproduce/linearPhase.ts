@@ -12,7 +12,7 @@
  * is subtracted, only if the curve has stopped falling there.
  *
  * Any curve gets a slope in this way. A line even explains 99% of the variance of log(1/k) on [T/2, T], but its slope
- * depends on T. So `isStraight` also compares the slopes on the two halves of that range, which there differ by a third.
+ * depends on T. So `isStraight` also compares the slopes on both halves of that range, which differ by a third.
  */
 
 import { mean } from '../../model/library/computations/vectors.js';
@@ -33,8 +33,8 @@ const SHORTEST_PHASE = 8;
 /** A curve without a floor gets the whole tolerance for its slopes only if its logarithm falls by this much. */
 const FULL_FALL = 2;
 /**
- * A phase that ends at a floor at k = T is too noisy for a fine test, so [T/4, T/2] is compared with [T/2, T]. Their slopes
- * differ by 100% for a power law, and this is half of that.
+ * A phase that ends at a floor at k = T is too noisy for a fine test, so [T/4, T/2] is compared with [T/2, T].
+ * Their slopes differ by 100% for a power law, and this is half of that.
  */
 const TOLERANCE_ABOVE_FLOOR = 0.5;
 
@@ -95,7 +95,7 @@ export function fitLinearPhase(points: readonly Point[], mayStall: boolean): Lin
   return { fitted, tested, slope: fitLogarithms(fitted, floor).slope, floor, hasFallen: true };
 }
 
-/** The slope on the later half of the tested points, minus that on the earlier half. It is positive if a fall slows down. */
+/** Subtracts the slope on the earlier half of the tested points from the later one. A fall that slows gives > 0. */
 export function bendOf({ tested, floor }: Pick<LinearPhase, 'tested' | 'floor'>): number {
   const [earlier, later] = halvesOf(tested).map((half) => fitLogarithms(half, floor).slope);
   return later - earlier;
