@@ -169,7 +169,13 @@ function checkOptimalValue(node: NameNode, scope: Scope): Expr {
   if (declaredNames.includes(square))
     return fail(node.span, problem, hint, adding('where', `${name} = sqrt(${square})`, `if ${square} is its square`));
   const nameSpan = { ...node.span, to: node.span.from + name.length };
-  const corrections = spanText(nameSpan) === name ? correctionsOfName(name, declaredNames) : [];
+  const corrections =
+    spanText(nameSpan) === name
+      ? correctionsOfName(
+          name,
+          declaredNames.filter((other) => other !== 'I'),
+        )
+      : [];
   return fail(node.span, problem, hint, ...corrections.map((other) => replacing(nameSpan, other)));
 }
 

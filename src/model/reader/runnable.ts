@@ -1,7 +1,9 @@
 /** Finds out while a theorem is read whether the simulator of update rules can run it. */
 
 import { DefinitionError } from '../../common/errors.js';
+import type { Expr } from '../../language/ir/nodes.js';
 import { isApply, isQuery, subexpressions } from '../../language/ir/traverse.js';
+import { fail } from '../../language/syntax/source.js';
 import type { Theorem } from '../definitions/theorem.js';
 import { unsupported } from '../simulation/compile/context.js';
 import { compiledRule } from '../simulation/compile/method.js';
@@ -17,6 +19,10 @@ export function expectRunnable({ method, iterated, measures, assumptions, proble
   const rule = (method ?? iterated?.method)?.checked;
   if (!rule) return;
   compiledRule(rule);
+  const ofClaims = measures.flatMap(({ expression }) => (expression ? subexpressions(expression) : []));
+  const isOperator = (part: Expr): boolean => part.op === 'oracle' && part.of?.role === 'operator';
+  const call = partsOf(rule).some(isOperator) ? undefined : ofClaims.find(isOperator);
+  if (call) fail(call.span, 'the method has no such operator', 'A product needs a *, or a \\cdot in LaTeX.');
   const facts = consequencesOf(assumptions.map(({ property }) => ({ name: property, constants: [] })));
   if (problem || facts.has('quadratic')) return;
   if (iterated && partsOf(rule).some((part) => isQuery(part, 'gradient', 'sample')))
@@ -26,7 +32,6 @@ export function expectRunnable({ method, iterated, measures, assumptions, proble
       advice: 'Assume quadratic, or state a rate, such as |x - x*|^2 = O(1/k).',
     });
   // Only the Hessian of a quadratic can be multiplied with a vector.
-  const ofClaims = measures.flatMap(({ expression }) => (expression ? subexpressions(expression) : []));
   const product = [...partsOf(rule), ...ofClaims].find(
     (part) => isApply(part, 'matmul') && isQuery(part.args[0], 'hessian'),
   );

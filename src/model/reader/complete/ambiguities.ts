@@ -9,7 +9,8 @@
  */
 
 import { GREEK } from '../../../common/greek.js';
-import { flattened, nodesOfStatement, offsetOf, targetNodes } from '../../../language/check/targets.js';
+import { functionNamed } from '../../../language/check/oracleFunctions.js';
+import { flattened, nodesOfStatement, offsetOf, operandNodes, targetNodes } from '../../../language/check/targets.js';
 import { isScalarFunction } from '../../../language/ir/functions.js';
 import type { Expr, UpdateRule } from '../../../language/ir/nodes.js';
 import { allStatements, isApply, isScalar } from '../../../language/ir/traverse.js';
@@ -24,7 +25,7 @@ import {
 } from '../../../language/syntax/ast.js';
 import { parseClaim } from '../../../language/syntax/parser.js';
 import { expectWholeSet } from '../../../language/syntax/sets.js';
-import { adding, fail, replacing, spanText } from '../../../language/syntax/source.js';
+import { adding, between, fail, replacing, spanText } from '../../../language/syntax/source.js';
 import { parseStatements } from '../../../language/syntax/statements.js';
 import type { FieldName } from '../subject.js';
 import { namesIn, nodesIn } from '../system/trees.js';
@@ -80,8 +81,67 @@ export function expectNoAmbiguity(sorted: SortedTheorem, text: WrittenText): voi
       'Write a * or brackets after it.',
     );
   if (!sorted.rule) return;
+  expectOperatorsCalled(sorted, nodes);
+  expectNoFixedIndex(sorted, text);
+  expectNoOwnDiameter(sorted, nodes);
   expectSizesOfDraws(sorted.rule, text);
   expectOneSubgradient(sorted, text);
+}
+
+/** In `T x_k`, the operator of the problem would be a number. */
+function expectOperatorsCalled({ given, parsed, rule }: SortedTheorem, nodes: readonly Node[]): void {
+  const operators = [
+    ...given.flatMap((assumption) => (typeof assumption === 'string' ? [] : (assumption.target ?? []))),
+    ...partsOf(rule!).flatMap((part) => (part.op === 'oracle' && part.of?.role === 'operator' ? part.of.name : [])),
+  ].filter((name) => functionNamed(name).role === 'operator');
+  for (const { factors } of nodes.filter((node) => node.kind === 'product'))
+    for (const [i, { operator, operand }] of factors.entries()) {
+      const name = operator === '' ? bareName(factors[i - 1]?.operand) : undefined;
+      if (name && operators.includes(name) && parsed.variables.has(headOf(operand)!))
+        fail(
+          factors[i - 1].operand.span,
+          `it is not clear whether ${name} is the operator or a number`,
+          replacing(operand.span, `(${spanText(operand.span)})`, 'for the operator'),
+        );
+    }
+}
+
+/** Under `where`, `i ∈ 1..n` and `t = 1, ..., T` declare one integer, which a method would keep in all iterations. */
+function expectNoFixedIndex({ spec, at, parsed, conditions }: SortedTheorem, { statements }: WrittenText): void {
+  const listed = formulaSources(spec, at).where.flatMap(parseStatements);
+  const isLoop = (name: string): boolean =>
+    listed.some(
+      (line) =>
+        line.kind === 'range' &&
+        bareName(line.target) === name &&
+        bareName(line.last) === parsed.roles.horizon &&
+        spanText(between(line.target.span, line.first.span)) === '=',
+    );
+  for (const line of statements) {
+    const own = targetNodes(line)
+      .flatMap((target) => allNodes(target))
+      .map(bareName);
+    const nodes = operandNodes(line).flatMap((operand) => allNodes(operand));
+    const components = nodes.flatMap((node) => (node.kind === 'derivative' ? node.callee.subscripts : []));
+    const bound = nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : []));
+    for (const node of nodes) {
+      const name = bareName(node);
+      if (!name || !conditions.symbols.has(name) || [...own, ...bound].includes(name)) continue;
+      if (components.includes(node) || isLoop(name))
+        fail(
+          node.span,
+          `${name} would have the same value in all iterations`,
+          `The counter is ${parsed.roles.counter}, and a random component is written f_{i_${parsed.roles.counter}}.`,
+        );
+    }
+  }
+}
+
+/** A limit on `diam(X)` would declare a parameter, unless an assumption has made it the diameter. */
+function expectNoOwnDiameter({ conditions }: SortedTheorem, nodes: readonly Node[]): void {
+  const diameter = nodes.find((node) => bareName(node) === 'diam');
+  if (diameter && conditions.symbols.has('diam'))
+    fail(diameter.span, 'no assumption says that this is the diameter', 'Assume |x - y| <= D or bounded-set(D).');
 }
 
 /** The oracles return one subgradient for each point, but `u ∈ ∂f(x); v ∈ ∂f(x)` allows two. */

@@ -112,7 +112,8 @@ class AssumptionReader {
   /** A relation without such a part is checked in the scope of the theorem, like a claim. */
   private isOfProblem = (node: Node): boolean => {
     const { isEstimate, isNormOfError, isPointLetter, isFunction } = this.symbols;
-    if (isMoment(node) || isEstimate(node) || isNormOfError(node)) return true;
+    // An E without an operand is a number, such as that of the local steps.
+    if ((isMoment(node) && node.kind !== 'name') || isEstimate(node) || isNormOfError(node)) return true;
     if (node.kind === 'bars' && node.operand.kind === 'binary') {
       const terms = childNodes(node.operand);
       const arePlain = terms.every((term) => term.kind === 'name' && term.subscripts.length === 0);

@@ -4,6 +4,7 @@ import { GRADIENT_NAMES } from '../../../language/check/samples.js';
 import { offsetOf } from '../../../language/check/targets.js';
 import {
   bareName,
+  childNodes,
   type DistributionNode,
   type Limit,
   type NameNode,
@@ -12,7 +13,7 @@ import {
   structureOf,
 } from '../../../language/syntax/ast.js';
 import { isFreeIn } from '../../../language/syntax/extent.js';
-import { fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.js';
+import { adding, fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.js';
 import { FEASIBLE_SETS } from '../complete/domains.js';
 import { isInReals } from '../complete/initialParameters.js';
 import { comparison, headOf, NUMBER_SETS, numeral, sidesOf } from '../complete/relations.js';
@@ -20,7 +21,7 @@ import { DIMENSION_NAME } from './check.js';
 import { subjectsOf } from './indices.js';
 import type { Loop } from './ranges.js';
 import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
-import { callNode, indexNode } from './trees.js';
+import { callNode, indexNode, namesIn } from './trees.js';
 
 /** A family, or one of its members, with the relations that limit it. */
 export interface Arbitrary {
@@ -196,6 +197,15 @@ export function arbitraryLine({ target, relations }: Arbitrary, counter: string,
       ? `${target.name}_${indices.length === 1 ? indices : `{${indices}}`} > 0`
       : undefined,
   };
+}
+
+/** Rejects a delay that is only limited, as in `0 <= τ_k <= τ`. It would be any real number. */
+export function expectIntegerIndex(line: Line, { nodes }: SystemText): void {
+  if (line.kind !== 'draw' || line.distribution.kind !== 'named' || line.distribution.name !== 'interval') return;
+  const isTerm = (index: Node): boolean =>
+    index.kind === 'binary' ? childNodes(index).some(isTerm) : headOf(index) === headOf(line.left);
+  if (namesIn(nodes).some(({ subscripts }) => subscripts.some(isTerm)))
+    fail(line.span, 'an index must be an integer', adding('where', `${spanText(line.left.span)} ∈ ℕ_0`));
 }
 
 const isPositiveByDefault = (set: MemberSet | undefined, limits: readonly SidedLimit[]): boolean =>

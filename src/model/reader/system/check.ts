@@ -61,6 +61,7 @@ const SUGGESTIONS = {
   dist: 'Write it out, as in |x_k - x*|.',
   D: 'Define it under `where`, as in D = |x_0 - x*|.',
   Delta: 'Define it under `where`, as in Delta = f(x_0) - f*.',
+  i: 'A random component has the indices of its step, as in f_{i_k} or f_{i_{k,j}}.',
   L: 'Assume L-smooth, or state its range under `where`.',
   mu: 'Assume mu-strongly convex, or state its range under `where`.',
   W: 'For the mixing matrix of a network, assume doubly-stochastic.',

@@ -38,6 +38,8 @@ const NOISE = ['smooth(L)', 'unbiased', 'bounded-variance(s)'];
 const SARAH =
   'v_0 = ∇f(x_0); x_1 = x_0 - v_0/L; v_k = ∇f_{i_k}(x_k) - ∇f_{i_k}(x_{k-1}) + v_{k-1}; x_{k+1} = x_k - v_k/L';
 const COUPLED = 'x_{k+1} = y_k - ∇f(y_k)/L; z_{k+1} = z_k - ∇f(y_k)/L; y_{k+1} = (x_{k+1} + z_{k+1})/2';
+const MAP = { assumes: ['nonexpansive@T'] };
+const SUM = { assumes: ['finite-sum(n)', 'smooth(L)@each'] };
 const IN_MEAN = { claim: 'E[f(x_k)] <= f(x_0)' };
 
 describe('a text with one meaning', () => {
@@ -67,6 +69,8 @@ describe('a text with one meaning', () => {
     ['for k = 1, 2, ...', statement(STEPS, ['h_k = D/sqrt(k)'], { claim: 'sum_{k=1}^T (f(x_k) - f*) <= D*T' })],
     ['[by default: i_k ~ 1..n]', statement(SARAH, [], { assumes: ['finite-sum(n)', 'smooth(L)@each'], ...IN_MEAN })],
     ['u_k ~ normal(0, c*I)^(d)', statement(`u_k ~ N(0, c*I_d); ${DESCENT} + u_k`, ['c > 0'], IN_MEAN)],
+    ['|T(x_k)| >= |x_k|', statement('x+ = T(x)', [], { ...MAP, claim: '\\|T(x_k)\\| \\ge \\|x_k\\|' })],
+    ['h in (0, 1/(L*E)]', statement(INNER.replace('H', 'E'), ['E ∈ ℕ', 'h <= 1/(L*E)'])],
     ['z_0 = x_0; y_0 = z_0', statement(COUPLED, ['y_0 = z_0 = x_0'])],
     ['exp(2)*Delta/log(exp(1) + k)', statement(DESCENT, [], { claim: 'gap <= e^2*Delta/log(e + k)' })],
     ['h in (0, 1/(exp(1)*L)]', statement(STEP, ['h <= 1/(e*L)'])],
@@ -146,6 +150,8 @@ describe('a text with two meanings', () => {
     ['a product or a new symbol', statement(STEP, ['hL ≤ 1']), 'h*L <= 1'],
     ['a product or a new symbol', statement(STEP, ['hmu = 1/2']), 'h*mu = 1/2'],
     ['a product or a new symbol', statement(INNER, ['H ∈ ℕ', 'h > 0', 'hLH <= 1']), 'h*L*H <= 1'],
+    ['T is the operator', statement('x+ = T(x)', [], { ...MAP, claim: '\\|T x_k\\| \\le 1' }), '|T(x_k)|'],
+    ['must be an integer', statement('x_{k+1} = x_k - ∇f(x_{k - s_k})/L', ['0 <= s_k <= 3']), 's_k in {'],
     ['"e" is not defined', statement('x+ = x - e*∇f(x)/L'), 'exp(1)*∇f'],
     ["a parameter or Euler's number", statement(DESCENT, ['T >= e'], { claim: 'gap <= Delta*log(T)' }), 'e in (0, T]'],
     ['h changes between iterations', statement(STEPS, ['h_T = h', 'h <= 1/L']), 'h in (0, 1/L]'],
@@ -189,6 +195,16 @@ describe('a text with two meanings', () => {
     ['a product or a new symbol', statement(STEP, ['hL <= 1'], { claim: 'gap <= (1 - hL)^k*Delta' })],
     ['this e is your sequence', statement(DESCENT, ['e_k = f(x_k) - f*'], { claim: 'e_k <= e^{-k*mu/L}*e_0' })],
     ['"e" is not defined', statement(`${INNER} + e`, ['H ∈ ℕ', 'h > 0'])],
+    ['the method has no such operator', statement(DESCENT, [], { claim: '\\|T(x_T - x^*)\\| \\le 1' })],
+    ['t would have the same value', statement('x ← x - ∇f(x)/(L*t)', ['t = 1, ..., T'])],
+    ['i would have the same value', statement(INNER.replace('∇f', '∇f_i'), ['H ∈ ℕ', 'h > 0', 'i ∈ 1..n'], SUM)],
+    [
+      'says that this is the diameter',
+      statement('x_{t+1} = proj(x_t - B*∇f_t(x_t)/G)', ['diam(X) <= B'], {
+        assumes: ['convex', 'G-Lipschitz'],
+        claim: 'regret <= G*B*t',
+      }),
+    ],
     ['cannot differentiate', statement(DESCENT, ['F(x) = f(x) + |x|^2'], { claim: '|∇F(x_k)| <= 1' })],
     ['decided only on quadratics', statement(DESCENT, [], { claim: 'x_k -> x*' })],
     ['with a tolerance', statement(DESCENT, [], { claim: 'E[gap] -> 0 when k >= 9', tolerance: 0.1 })],
