@@ -44,29 +44,27 @@ const THEOREMS =
   'model-compression/stochastic-rounding distributed/byzantine-mean-not-robust adaptive/shampoo-one-step-is-muon';
 
 describe('boundlab cluster submit', () => {
-  it(
-    'writes the same results as a local check, and resubmits only missing shards',
-    { tags: 'release' },
-    () => {
-      const folder = folderWith({ sbatch: SBATCH, squeue: '' });
-      const mergedResults = (): string => readFileSync(join(folder, 'boundlab-check', 'results.jsonl'), 'utf8');
-      const local = shell(folder, `boundlab check ${THEOREMS} --json --no-timings --quiet`);
-      expect(local.status).toBe(0);
-      const line = `boundlab cluster submit check ${THEOREMS} --shards 100`;
-      const first = shell(folder, line);
-      expect(first).toMatchObject({
-        status: 0,
-        stderr: expect.stringMatching(/^3 of 3 results remain; submitted 3 of 3 shards as job 7/),
-      });
-      expect(mergedResults()).toBe(local.stdout);
-      rmSync(join(folder, 'boundlab-check', 'model-compression--stochastic-rounding.json'));
-      const again = shell(folder, `${line} --wait`);
-      expect(again.stderr).toMatch(/^1 of 3 results remain; submitted 1 of 3 shards/);
-      expect(again).toMatchObject({ status: 0, stdout: expect.stringContaining('3 passed (seed 1, ') });
-      expect(mergedResults()).toBe(local.stdout);
-    },
-    300_000,
-  );
+  it('writes the same results as a local check, and resubmits only missing shards', {
+    tags: 'release',
+    timeout: 300_000,
+  }, () => {
+    const folder = folderWith({ sbatch: SBATCH, squeue: '' });
+    const mergedResults = (): string => readFileSync(join(folder, 'boundlab-check', 'results.jsonl'), 'utf8');
+    const local = shell(folder, `boundlab check ${THEOREMS} --json --no-timings --quiet`);
+    expect(local.status).toBe(0);
+    const line = `boundlab cluster submit check ${THEOREMS} --shards 100`;
+    const first = shell(folder, line);
+    expect(first).toMatchObject({
+      status: 0,
+      stderr: expect.stringMatching(/^3 of 3 results remain; submitted 3 of 3 shards as job 7/),
+    });
+    expect(mergedResults()).toBe(local.stdout);
+    rmSync(join(folder, 'boundlab-check', 'model-compression--stochastic-rounding.json'));
+    const again = shell(folder, `${line} --wait`);
+    expect(again.stderr).toMatch(/^1 of 3 results remain; submitted 1 of 3 shards/);
+    expect(again).toMatchObject({ status: 0, stdout: expect.stringContaining('3 passed (seed 1, ') });
+    expect(mergedResults()).toBe(local.stdout);
+  });
 
   it('merges results with unknown inputs, but does not report them a second time', { tags: 'release' }, () => {
     const folder = folderWith({ sbatch: SBATCH, squeue: '' });

@@ -372,7 +372,7 @@ describe('names', () => {
 
   it('does not take e for a constant of an assumption', () => {
     const growth = assumption({ axis: 'objective', definition: 'growth', holds: '|∇f(x)| <= e^2*G' });
-    expect(growth.constants.map(({ symbol }) => symbol)).toEqual(['G']);
+    expect(growth.constants?.map(({ symbol }) => symbol)).toEqual(['G']);
   });
 });
 

@@ -4,16 +4,18 @@
  *     T = KR                               KR would be a new symbol, next to K and R
  *     e^{-k}, with e_k = f(x_k) - f*       the exponential would be a power of e_k
  *     x+ = x - ∇f(x)/L + e                 the error would be Euler's number
- *     s ~ normal;  x+ = x - s*∇f(x)        each coordinate would get its own step size
- *     u ~ uniform; x+ = x + u              all coordinates would get the same noise
+ *     |x_k - T x_k|, with an operator T    T would be the horizon
+ *     ∇f_i(x_k), with i ∈ 1..n             one component would serve all iterations
+ *     diam(X) <= B                         diam would be a parameter that has nothing to do with X
+ *
+ * `expectReadable` needs only the text, and runs before a reader is chosen. `expectNoAmbiguity` needs to know which
+ * symbols the theorem declares, and runs once after either reader has sorted the hypotheses.
  */
 
 import { GREEK } from '../../../common/greek.js';
 import { functionNamed } from '../../../language/check/oracleFunctions.js';
 import { flattened, nodesOfStatement, offsetOf, operandNodes, targetNodes } from '../../../language/check/targets.js';
 import { isScalarFunction } from '../../../language/ir/functions.js';
-import type { Expr, UpdateRule } from '../../../language/ir/nodes.js';
-import { allStatements, isApply, isScalar } from '../../../language/ir/traverse.js';
 import {
   allNodes,
   bareName,
@@ -31,8 +33,9 @@ import type { FieldName } from '../subject.js';
 import { namesIn, nodesIn } from '../system/trees.js';
 import type { Rules, TheoremSpec } from '../theoremSpec.js';
 import { consequencesOf } from './assumptions.js';
+import { expectSizesOfDraws } from './drawSizes.js';
 import { partsOf } from './implied.js';
-import type { WrittenText } from './letters.js';
+import { type WrittenText, writtenText } from './letters.js';
 import { isDefined } from './openSymbols.js';
 import { constantsOf } from './parse.js';
 import { headOf, sidesOf } from './relations.js';
@@ -68,7 +71,8 @@ export function expectReadable(spec: TheoremSpec<Rules>, at: FieldName): void {
 }
 
 /** @throws {@link FormulaError} at the first such spelling. */
-export function expectNoAmbiguity(sorted: SortedTheorem, text: WrittenText): void {
+export function expectNoAmbiguity(sorted: SortedTheorem): void {
+  const text = writtenText(sorted);
   const nodes = [...text.ofLibrary, ...text.method, ...nodesIn(text.relations), ...text.claims];
   expectNoProduct(sorted, namesIn(nodes));
   if (isDefined(sorted, 'e')) expectOwnLetterE(sorted, text, nodes);
@@ -237,54 +241,3 @@ function expectOwnLetterE(
       replacing(limits[0].left.span, 'exp(1)', "for Euler's number"),
     );
 }
-
-/** Without a size, `normal` and `sphere` give a vector, and every other distribution a number. */
-function expectSizesOfDraws(rule: UpdateRule, { statements, method }: WrittenText): void {
-  const lines = allStatements(rule.statements).filter((line) => line.kind === 'assign');
-  const parts = partsOf(rule);
-  const isEntrywise = ({ args: [, { span }] }: Expr): boolean =>
-    method.some(
-      (node) =>
-        node.kind === 'product' &&
-        node.factors.some(({ operator, operand }) => operator === '⊙' && operand.span.to === span.to),
-    );
-  for (const line of statements) {
-    if (line.kind !== 'draw' || line.distribution.kind !== 'named') continue;
-    const { name, args, sizes, span } = line.distribution;
-    if (args.length + sizes.length > 0) continue;
-
-    // Find the values that are computed from this draw and from numbers.
-    const random = new Set([headOf(line.target)]);
-    const isRandom = (expr: Expr): boolean =>
-      expr.op === 'variable'
-        ? random.has(expr.variable.name)
-        : ['apply', 'fill'].includes(expr.op) && expr.args.some(isRandom) && !expr.args.some(isOtherVector);
-    const isOtherVector = (expr: Expr): boolean => !isNumber(expr) && !isRandom(expr);
-    for (const { target, value } of [...lines, ...lines]) if (isRandom(value)) random.add(target.variable.name);
-
-    const isUnclear = (part: Expr): boolean =>
-      part.args.some(isOtherVector) &&
-      part.args.some((arg) =>
-        isRandom(arg) && isNumber(arg)
-          ? isApply(part, 'add', 'subtract')
-          : isRandom(arg) && isApply(part, 'multiply') && !isEntrywise(part),
-      );
-    if (parts.some(isUnclear))
-      fail(
-        span,
-        'it is not clear whether this draws a number, or one for each coordinate',
-        'A number is written with its parameters, as in uniform(0, 1) or {-1, 1}, and a vector with its size.',
-        ...(Object.hasOwn(AS_NUMBER, name) ? [replacing(span, AS_NUMBER[name], 'for a number')] : []),
-        replacing(span, `${spanText(span)}^d`, 'for a vector'),
-      );
-  }
-}
-
-const isNumber = (expr: Expr): boolean => isScalar(expr) || (expr.op === 'fill' && !expr.isWritten);
-
-const AS_NUMBER: Readonly<Record<string, string>> = {
-  normal: 'normal(0, 1)',
-  uniform: 'uniform(0, 1)',
-  exponential: 'exponential(1)',
-  signs: '{-1, 1}',
-};

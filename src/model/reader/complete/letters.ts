@@ -24,7 +24,6 @@ import type { ConfiguredMethod } from '../../definitions/method.js';
 import { subjectsOf } from '../system/indices.js';
 import { whereRelations } from '../system/text.js';
 import { namesIn, nodesIn } from '../system/trees.js';
-import { expectNoAmbiguity } from './ambiguities.js';
 import { baseOf } from './distinctSymbols.js';
 import { partsOf } from './implied.js';
 import { constantsOf } from './parse.js';
@@ -76,9 +75,8 @@ export function symbolsBehind(
 
 /** @throws {@link FormulaError} at the second meaning of a letter. */
 export function expectOneMeaning(sorted: SortedTheorem): void {
-  const text = writtenText(sorted);
-  expectNoAmbiguity(sorted, text);
   if (sorted.parsed.subject === 'data') return;
+  const text = writtenText(sorted);
   expectRelatedSymbols(sorted, text);
   expectIndexKept(sorted);
   expectNoOracleName(sorted, text.relations);

@@ -34,12 +34,12 @@ const STEP = 'x_{k+1} = x_k - h*∇f(x_k)';
 const STEPS = 'x_{k+1} = x_k - h_k*∇f(x_k)';
 const IN_PLACE = 'm ← m/2 + ∇f(x); x ← x - m/L';
 const INNER = 'y_{k,0} = x_k; y_{k,j+1} = y_{k,j} - h*∇f(y_{k,j}); x_{k+1} = y_{k,H}';
-const NOISE = ['smooth(L)', 'unbiased', 'bounded-variance(s)'];
+const NOISE: Spec['assumes'] = ['smooth(L)', 'unbiased', 'bounded-variance(s)'];
 const SARAH =
   'v_0 = ∇f(x_0); x_1 = x_0 - v_0/L; v_k = ∇f_{i_k}(x_k) - ∇f_{i_k}(x_{k-1}) + v_{k-1}; x_{k+1} = x_k - v_k/L';
 const COUPLED = 'x_{k+1} = y_k - ∇f(y_k)/L; z_{k+1} = z_k - ∇f(y_k)/L; y_{k+1} = (x_{k+1} + z_{k+1})/2';
-const MAP = { assumes: ['nonexpansive@T'] };
-const SUM = { assumes: ['finite-sum(n)', 'smooth(L)@each'] };
+const MAP: Partial<Spec> = { assumes: ['nonexpansive@T'] };
+const SUM: Partial<Spec> = { assumes: ['finite-sum(n)', 'smooth(L)@each'] };
 const IN_MEAN = { claim: 'E[f(x_k)] <= f(x_0)' };
 
 describe('a text with one meaning', () => {
