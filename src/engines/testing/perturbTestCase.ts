@@ -52,8 +52,9 @@ export function perturbTestCase(
   const own = theorem.instance ? { own: theorem.instance.perturb(testCase.instance.own, random, radius) } : {};
   // `slack` makes the declared constants looser than the true ones. Half of the moves drop it, since a bound is
   // usually tightest with the true constants.
-  const slack = testCase.instance.slack && random.index(2) === 0 ? { slack: undefined } : {};
-  return withParameters(underTest, { ...testCase.instance, ...moved, ...own, ...slack }, testCase, random, radius);
+  const { slack, ...tight } = testCase.instance;
+  const instance = slack && random.index(2) === 0 ? tight : testCase.instance;
+  return withParameters(underTest, { ...instance, ...moved, ...own }, testCase, random, radius);
 }
 
 /** Makes one component of a test case degenerate. False claims often fail there, and random numbers never get there. */

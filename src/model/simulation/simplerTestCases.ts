@@ -10,7 +10,8 @@ import { scenarioNamed } from './registry.js';
 /** Yields test cases that differ from a given one in one simplification, the largest first. They may be inadmissible. */
 export function* simplerTestCases({ library, theorem }: TheoremUnderTest, testCase: TestCase): Generator<TestCase> {
   const { instance, parameters } = testCase;
-  if (instance.slack) yield { ...testCase, instance: { ...instance, slack: undefined } };
+  const { slack, ...tight } = instance;
+  if (slack) yield { ...testCase, instance: tight };
   if (instance.pointOffsets) yield { ...testCase, instance: { ...instance, pointOffsets: undefined } };
   const { T, ...others } = parameters;
   const [shortest] = theorem.horizon;

@@ -2,7 +2,7 @@
 
 import { describe } from 'vitest';
 import { audit } from './audit.js';
-import { edited, type Spec } from './verdicts.js';
+import { edited, type Spec, withMethodObject } from './verdicts.js';
 
 const NETWORK = ['finite-sum(n)', 'expected-mixing(p)'];
 const START = 'x_{i,0} = x0 - ∇f_i(x0)';
@@ -53,7 +53,7 @@ describe('gossip contracts', () => {
     'noise after the step': running('u_i ~ normal', 'x_i+ = (sum_j W_{i,j,k}*x_j) + u_i'),
     'noise before the step': running('u_i ~ normal', 'x_i+ = sum_j W_{i,j,k}*(x_j + u_j)'),
     'a gradient step on unequal losses': running('x_i+ = sum_j W_{i,j,k}*(x_j - ∇f_j(x_j))'),
-    'the step of one drawn node': running('i ~ 1..n', GOSSIP),
+    'the step of one drawn node': withMethodObject(running('i ~ 1..n', GOSSIP)),
   });
 });
 
@@ -69,10 +69,12 @@ describe('the matrix is independent of the vectors that it mixes', () => {
   const EXCESS = `${spreadOf('y')} - (1 - p)*${spreadOf('v')}`;
   const LAST = { 'mixing(k, 2)': '1' };
   const inBranch = (mixed: string, first: string, second: string): Spec =>
-    atMostZero(['c ~ 1..2', `z_i = ${mixed}`, 'any v_i', ...AGAIN], EXCESS, {
-      [`mixing(k, ${first}) when c_k = 1`]: '1',
-      [`mixing(k, ${second}) when c_k != 1`]: '1',
-    });
+    withMethodObject(
+      atMostZero(['c ~ 1..2', `z_i = ${mixed}`, 'any v_i', ...AGAIN], EXCESS, {
+        [`mixing(k, ${first}) when c_k = 1`]: '1',
+        [`mixing(k, ${second}) when c_k != 1`]: '1',
+      }),
+    );
   const ofOld = (quantity: string): Spec =>
     atMostZero(['z_i = sum_j W_{i,j,k}*∇f_j(x0)', 'y_{i,0} = ∇f_i(x0)', 'y_i+ = z_i', GOSSIP], quantity);
   audit(atMostZero([MIXED, 'v_i = 2*x_i', ...AGAIN], EXCESS, LAST), {

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { prove } from '../../../src/api/prove.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
+import { unsimulated } from './verdicts.js';
 
 const CONVEX = ['convex', 'smooth(L)'];
 const NOISY = ['smooth(L)', 'additive-noise(sigma2)'];
@@ -48,7 +49,9 @@ const FALSE_THEOREMS = {
   },
   'a premise that holds only on average': {
     assumes: ['smooth(L)', 'minimizer', 'sublevel-radius(R)'],
-    method: 'i = 1..n; w_{i,0} = x0; any u_i: mean_j f(x + u_j) <= f(x0); w_i+ = x + u_i; x+ = x - ∇f(x)/L',
+    method: unsimulated(
+      'i = 1..n; w_{i,0} = x0; any u_i: mean_j f(x + u_j) <= f(x0); w_i+ = x + u_i; x+ = x - ∇f(x)/L',
+    ),
     parameters: { n: '2..5' },
     claim: 'mean_j |w_j - x*|^2 <= R^2',
     proof: {
@@ -251,7 +254,7 @@ const FALSE_THEOREMS = {
   },
   'a mean over a table that also reads the changed entry': {
     assumes: ['finite-sum(n)', 'smooth(L)@each'],
-    method: 't_{i,0} = ∇f_i(x0); i ~ 1..n; t_i+ = 0*∇f_i(x); x+ = x - mean_j (t_j+ - t_i+)/L',
+    method: unsimulated('t_{i,0} = ∇f_i(x0); i ~ 1..n; t_i+ = 0*∇f_i(x); x+ = x - mean_j (t_j+ - t_i+)/L'),
     claim: 'E[|x - x0|^2] >= |∇f(x0)|^2/L^2 when k = 1',
     proof: {},
   },

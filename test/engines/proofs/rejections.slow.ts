@@ -6,6 +6,7 @@ import { coupledRuns } from '../../../src/model/library/computations/coupled.js'
 import { backtrackingGradientDescent } from '../../../src/model/library/methods/backtrackingGradientDescent.js';
 import { gradientDescent, stochasticGradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
+import { withMethodObject } from './verdicts.js';
 
 /** Gradient descent on a smooth convex function, with a claim that needs no inequality. */
 const BASE = {
@@ -156,13 +157,13 @@ describe('a method is rejected', () => {
       'a line search needs a smooth objective',
       run('t = argmin_s f(x - s*∇f(x)); x+ = x - t*∇f(x)', { assumes: ['convex', 'lipschitz(G)'] }),
     ],
-    ['do not model "argmin', run('t = argmin_s f(x - s*s*∇f(x)); x+ = x - t*∇f(x)')],
+    ['do not model "argmin', withMethodObject(run('t = argmin_s f(x - s*s*∇f(x)); x+ = x - t*∇f(x)'))],
     [
       'do not model "(f(x_k) - f*)/|∇f(x_k)|^2"',
       run('x+ = x - (f(x) - f*)/|∇f(x)|^2*∇f(x)', { assumes: ['smooth(L)', 'minimizer'] }),
     ],
     ['do not model "1/|∇f(x_k)|^2"', run('x+ = x - 1/|∇f(x)|^2*∇f(x)')],
-    ['do not model "∇²f', run('x+ = x - ∇²f(x)*∇f(x)/L^2')],
+    ['do not model "∇²f', withMethodObject(run('x+ = x - ∇²f(x)*∇f(x)/L^2'))],
     ['must be fixed', run('u = x; m times: u = u - ∇f(u)/L; x+ = u', { parameters: { m: '1..5' } })],
     [
       'called twice at one point',
@@ -199,7 +200,7 @@ describe('a method is rejected', () => {
       'a random index that it depends on',
       randomRun('i ~ 1..n; j = 1..n; y_j = C_j(x); x+ = y_i', [...SUM, 'unbiased-compressor(omega)']),
     ],
-    ['can only be averaged', randomRun(`${TABLE}; l ~ 1..n; x+ = x - t_l+/L`, SUM)],
+    ['can only be averaged', withMethodObject(randomRun(`${TABLE}; l ~ 1..n; x+ = x - t_l+/L`, SUM))],
     ['more than one entry', randomRun(`${TABLE}; l ~ 1..n; t_l+ = ∇f_l(x); x+ = x - mean_j t_j/L`, SUM)],
     ['which samples are shared', randomRun('j = 1..2; x+ = x - (g(x) + mean_j g_j(x))/L', NOISY)],
     ['a random subscript', randomRun('i ~ 1..n; x+ = x - ∇f(x; ξ_i)/L', [...SUM, 'unbiased'])],

@@ -32,7 +32,6 @@ export function edited(spec: Spec, edits: Record<string, string>): Spec {
 }
 
 /** Defines the method on its own, so that a rule which cannot be simulated still reaches the checker. */
-export const withMethodObject = (spec: Spec): Spec => ({
-  ...spec,
-  method: method({ title: 'Attack', steps: spec.method as string[] }),
-});
+export const unsimulated = (steps: string | string[]) => method({ title: 'Attack', steps });
+
+export const withMethodObject = (spec: Spec): Spec => ({ ...spec, method: unsimulated(spec.method as string[]) });

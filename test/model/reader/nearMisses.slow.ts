@@ -57,6 +57,7 @@ const EQUIVALENT: readonly string[] = [
   '0 <= l(y) <= M',
   'E[(|g(y)|/G)^p] <= 1',
   'E[|g(y)|^2] <= G^2',
+  'f(y) >= 0',
   'f(y) >= f*',
   'f_i(y) >= f_i*',
   '|g(y)| <= G',

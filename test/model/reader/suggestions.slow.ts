@@ -55,7 +55,9 @@ describe('a refused statement', () => {
   });
 
   it('names a symbol as it is written, although the reader renames it', () => {
-    const error = errorOf(descent({ method: 'x_{k+1} = x_k - ∇f(x_{k - tau_k})/L', where: ['0 <= tau_k <= tau'] }));
+    const error = errorOf(
+      descent({ method: 'x_{k+1} = x_k - ∇f(x_{k - tau_k})/L', where: ['tau_k ∈ ℕ_0', '0 <= tau_k <= tau'] }),
+    );
     expect(error?.problem).toBe('the symbol "tau" is not defined');
   });
 

@@ -76,7 +76,7 @@ export function compileMinimum(compiler: Compiler, expr: ExprOf<'minimize'>): Co
       return (run) => run.oracle.exactLineSearch(x(run), direction(run));
     });
   const losses =
-    bestLossOf(expr) ?? unsupported(expr, 'Supported minima are argmin_s f(x - s*d) and min_u sum_{j<k} l_j(u).');
+    bestLossOf(expr) ?? unsupported(expr, 'Supported minima are argmin_s f(x - s*v) and min_u sum_{j<k} l_j(u).');
   const lastRound = compileInteger(compiler, losses.args[1]);
   if (losses.by === 'sum') return (run) => run.oracle.bestLoss(lastRound(run) + 1);
   return (run) => {

@@ -63,7 +63,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
     ['violated', DAMPED, STRONG, ['kappa = 10', 'kappa = L/mu'], 'gap <= 0.9^k*Delta'],
     ['whether D is a parameter', 'x+ = x - D*∇f(x)/L', SMOOTH, ['0 < D <= 1']],
     ['holds', 'x+ = x - D*∇f(x)/L', SMOOTH, ['D = |x_0 - x*|', 'D <= 1']],
-    ['whether D is a parameter', 'x_{k+1} = x_k - ∇f(x_{k - s_k})/L', SMOOTH, ['0 <= s_k <= D']],
+    ['whether D is a parameter', 'x_{k+1} = x_k - ∇f(x_{k - s_k})/L', SMOOTH, ['s_k ∈ ℕ_0', '0 <= s_k <= D']],
     ['whether D is a parameter', 'x_{k+1} = x_k - ∇f(x_{k - s_k})/L', SMOOTH, ['s_k ∈ {0, ..., D}']],
     ['whether d is a parameter', 'x+ = x - ∇f(x)/(d*L)', SMOOTH, ['d >= 2']],
     ['holds', 'x+ = x - 4*∇f(x)/(d*L)', SMOOTH, ['d >= 2', 'f: ℝ^d -> ℝ']],
