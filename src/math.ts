@@ -7,15 +7,48 @@ export * from './model/library/computations/coupled.js';
 export * from './model/library/computations/flow.js';
 export * from './model/library/computations/graphs.js';
 export * from './model/library/computations/layers.js';
-export * from './model/library/computations/matrices.js';
+export {
+  apply,
+  applyTransposed,
+  diagonal,
+  eigenvalues,
+  eigenvectors,
+  identityMatrix,
+  inverse,
+  norm,
+  outer,
+  plusRows,
+  solve,
+} from './model/library/computations/matrices.js';
 export * from './model/library/computations/normalMean.js';
 export * from './model/library/computations/outcomes.js';
-export * from './model/library/computations/training.js';
-export * from './model/library/computations/vectors.js';
+export {
+  type Examples,
+  flatten,
+  networkGradient,
+  runMethod,
+  unflatten,
+} from './model/library/computations/training.js';
+export {
+  addScaled,
+  dot,
+  mean,
+  meanSquare,
+  meanVector,
+  polar,
+  product,
+  type RealVector,
+  type Rows,
+  rows,
+  singularValues,
+  sum,
+  tabulate,
+  transpose,
+} from './model/library/computations/vectors.js';
 export { binomial } from './numerics/binomial.js';
 export { chiSquare } from './numerics/chiSquare.js';
 export { kolmogorov } from './numerics/kolmogorov.js';
 export { normalCdf } from './numerics/normal.js';
 export { pow } from './numerics/pow.js';
 export { matrices } from './numerics/spaces/matrices.js';
-export { realEigenvalues, spectralRadius, subdominantRadius } from './numerics/spectrum.js';
+export { realEigenvalues } from './numerics/spectrum.js';

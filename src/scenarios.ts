@@ -1,5 +1,5 @@
 /**
- * `boundlab/scenarios`: the built-in scenarios, and the checks for new ones.
+ * `boundlab/scenarios`: the built-in scenarios.
  *
  * A scenario is a family of objectives, noises, networks or compressors. Call it with an instance to get a test case, as in
  * `on(quadratic({ spectrum: [1], start: [1] }), { T: 5 })`. The field `start` is the initial point. L, mu and G are the certified
@@ -7,8 +7,7 @@
  *
  * @module
  */
-export { type DATASETS, loadDataset } from '../scenarios/data/tables.js';
+export { loadDataset } from '../scenarios/data/tables.js';
 export * from '../scenarios/index.generated.js';
 export { worstCaseInstanceFor } from './api/worstCaseInstance.js';
-export { auditPairs, rounding } from './model/library/assumptions/pairs.js';
-export { auditScenario, type ScenarioAudit } from './model/simulation/validateScenario.js';
+export { rounding } from './model/library/assumptions/pairs.js';

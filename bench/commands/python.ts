@@ -13,8 +13,8 @@ def timed(action):
 
 importing = timed(lambda: __import__("boundlab"))
 import boundlab as bl
-first = timed(lambda: bl.theorem("gd/convex-last-iterate-exact").worst_case(steps=5, h=1))
-gd = bl.theorem("gd/convex-last-iterate-exact")
+first = timed(lambda: bl.load_theorem("gd/convex-last-iterate-exact").worst_case(steps=5, h=1))
+gd = bl.load_theorem("gd/convex-last-iterate-exact")
 later = statistics.median(timed(lambda: gd.worst_case(steps=5, h=1 - i / 100)) for i in range(30))
 p = bl.Problem.from_scenario("convex/huber")
 gradient = statistics.median(timed(lambda: p.gradient(p.start)) for _ in range(200))

@@ -54,7 +54,7 @@ def svrg_numpy():
 
 def svrg_boundlab():
     on = bl.Problem.from_data(X, y, loss="logistic", ridge=ridge, intercept=False, noise={"batch": 1})
-    curves = [bl.method(name).at(eta=0.02) for name in ("svrg", "stochasticGradientDescent")]
+    curves = [bl.load_method(name).at(eta=0.02) for name in ("svrg", "stochasticGradientDescent")]
     return bl.run(curves, on, passes=15, runs=1).curves[-1].last
 
 
@@ -100,7 +100,7 @@ def fedavg_numpy():
 
 def fedavg_boundlab():
     on = bl.Problem.from_data(X, y, loss="logistic", ridge=ridge, intercept=False, workers=workers, split="label")
-    return bl.run(bl.method("fedAvg").at(eta=0.5, H=10), on, rounds=100).curves[-1].last
+    return bl.run(bl.load_method("fedAvg").at(eta=0.5, H=10), on, rounds=100).curves[-1].last
 
 
 def timed(figure):

@@ -1,7 +1,8 @@
 /** Runs the survey's non-convex column on the tanh network, and stores the table and its figure. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import digits from '../../scenarios/data/digits.json' with { type: 'json' };
-import { type DataProblemOptions, library, Problem, run, theorem } from '../../src/index.js';
+import caption from '../../scenarios/survey/network-caption.json' with { type: 'json' };
+import { type DataProblemOptions, library, loadTheorem, Problem, run, theorem } from '../../src/index.js';
 import { minibatchSam } from '../../src/methods.js';
 import { type NetworkRow, networkFigure } from '../../src/output/plots/network.js';
 import { toSvg } from '../../src/output/plots/svg.js';
@@ -90,7 +91,7 @@ export function measureMethod(entry: Entry, data: string, seed: number, grid = S
   const [method, cell, parts, given, stepSize] = entry;
   const on = buildNetwork(data, seed, parts);
   const steps = stepSize ? STEPS : LINE_SEARCH_STEPS;
-  const subject = theorem(cell).at(given);
+  const subject = loadTheorem(cell).at(given);
   const { curves, rows, iterates } = run({ [method]: subject }, { on, steps, runs: 2, keepIterates: true });
   const [{ status, theorem: id, claim }] = curves;
   const last = rows.at(-1)!;
@@ -127,7 +128,7 @@ export function findDefect({ status, tunedStep }: StoredRow): string | undefined
   return isAtEdge ? `the tuned step size ${tunedStep} is at the edge of its grid` : undefined;
 }
 
-export const networkSvg = (rows: readonly NetworkRow[]): string => `${toSvg(networkFigure(rows))}\n`;
+export const networkSvg = (rows: readonly NetworkRow[]): string => `${toSvg(networkFigure({ ...caption, rows }))}\n`;
 
 /** The step sizes are tuned on the first data set and initial point, and are reused for the others. */
 export function updateNetwork(): void {

@@ -42,6 +42,8 @@ export interface AskOptions extends UserDefinitions {
 export interface AskResult extends Answer {
   /** `failed` if the theorem's bound was refuted; `inconclusive` if that is undecided or no formula was found. */
   readonly outcome: 'passed' | 'failed' | 'inconclusive';
+  /** Whether the command would exit with 0 for this result. */
+  readonly passed: boolean;
   /** The theorem's own symbols. The formulas use them, and `k` in the other fields is the number of iterations done. */
   readonly notation?: Notation;
 }
@@ -73,6 +75,7 @@ export function ask<Id extends string>(
     ...answer,
     ...notationField(question.underTest.theorem.notation),
     outcome: decideOutcome(answer),
+    passed: decideOutcome(answer) === 'passed',
   }));
 }
 

@@ -6,6 +6,8 @@ import { auditScenario, type ScenarioAudit } from '../model/simulation/validateS
 export interface ScenarioResult extends ScenarioAudit {
   /** The ids of the theorems that are tested on the scenario. */
   readonly theorems: readonly string[];
+  /** Whether the command would exit with 0 for this result. */
+  readonly passed: boolean;
 }
 
 /**
@@ -22,5 +24,5 @@ export function checkScenario(name: string, library: Library, { seed }: { readon
       ),
     )
     .map(([id]) => id);
-  return { ...audit, theorems };
+  return { ...audit, theorems, passed: audit.verdict !== 'violated' };
 }

@@ -49,6 +49,8 @@ export interface ProveResult {
   readonly otherClaims?: readonly number[];
   /** `not found` does not mean that the claim is false. */
   readonly status: 'proved' | 'proved in part' | 'not found';
+  /** Whether the command would exit with 0 for this result. */
+  readonly passed: boolean;
   /** Why the claim is not proved, or only on a part of its region. */
   readonly why?: string;
   /** The values of k and of the parameters that the proof covers. */
@@ -121,6 +123,7 @@ export function prove<Id extends string>(
     ...(claim.standing?.kind === 'derived' && { derivation: claim.standing.derivation }),
     ...(options.claimIndex === undefined && otherClaims.length > 0 && { otherClaims }),
     ...outcome,
+    passed: outcome.status === 'proved',
     ...(options.lean && outcome.proof && { leanRestriction: leanRestriction(underTest.theorem, claim, outcome.proof) }),
     seconds,
   } as const;

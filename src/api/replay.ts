@@ -11,7 +11,13 @@ import {
   toSimulationOptions,
 } from './testCaseOptions.js';
 
-export type { Replay, ReplayInputs };
+export type { ReplayInputs };
+
+/** The result of {@link replay}. */
+export interface ReplayResult extends Replay {
+  /** Whether the command would exit with 0 for this result. */
+  readonly passed: boolean;
+}
 
 /** A test case for {@link replay}, with the claim and the iteration to evaluate. */
 export interface ReplayOptions extends TestCaseOptions, SamplingOptions, UserDefinitions {
@@ -40,7 +46,7 @@ export function replay<Id extends string>(
   theorem: TheoremInput<Id>,
   testCase: ReplayOptions | (Counterexample & UserDefinitions),
   control?: Control,
-): Replay {
+): ReplayResult {
   const options = isCounterexample(testCase)
     ? {
         ...replayOptions(testCase),
@@ -68,7 +74,8 @@ export function replay<Id extends string>(
     falseAlarm,
     constant,
   });
-  return { ...result, claim: { ...result.claim, index: claimIndex } };
+  const passed = result.verdict === (loaded.theorem.claims[claimIndex]?.expected ?? 'holds');
+  return { ...result, claim: { ...result.claim, index: claimIndex }, passed };
 }
 
 const isCounterexample = (testCase: ReplayOptions | Counterexample): testCase is Counterexample =>

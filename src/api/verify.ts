@@ -20,7 +20,7 @@ import { validateOptions } from './optionFields.js';
 
 const SCHEMA = 'boundlab/verification@2';
 
-/** A proof as `boundlab prove --out` writes it. It is checked against the theorem that it names, or else its own copy. */
+/** A proof as `boundlab prove --certify` writes it. It is checked against the theorem that it names, or else its own copy. */
 export interface ProofFile {
   readonly schema: 'boundlab/proof@2';
   readonly theorem: string;
@@ -79,7 +79,10 @@ export interface ProofVerification extends Verification {
 }
 
 /** The result of {@link verify}, for a certificate or for a proof file. */
-export type VerificationResult = CertificateVerification | ProofVerification;
+export type VerificationResult = (CertificateVerification | ProofVerification) & {
+  /** Whether the command would exit with 0 for this result. */
+  readonly passed: boolean;
+};
 
 /**
  * Checks a certificate or a proof file in exact arithmetic, and then that it is about the theorem that it names.
@@ -101,10 +104,13 @@ export function verify(file: string | Certificate, options: VerifyOptions = {}, 
   const isProof = /"schema"\s*:\s*"boundlab\/proof@/.test(content);
   reporter(control)(`Checking the ${isProof ? 'proof' : 'certificate'}`);
   try {
-    return isProof ? verifyProof(readProofFile(content), library, options.path) : verifyCertificate(content, library);
+    const result = isProof
+      ? verifyProof(readProofFile(content), library, options.path)
+      : verifyCertificate(content, library);
+    return { ...result, passed: result.status === 'verified' && result.matchesTheorem };
   } catch (error) {
     if (!(error instanceof MalformedProof || error instanceof MalformedCertificate)) throw error;
-    const proof = 'a proof from `boundlab prove --out`';
+    const proof = 'a proof from `boundlab prove --certify`';
     throw new InstanceError({
       where: options.path ?? 'verify',
       problem: `the file is malformed: ${error.message}`,

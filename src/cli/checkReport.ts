@@ -1,6 +1,6 @@
 /** Prints the results of `check` and `cluster merge`, and computes their exit status. */
 
-import { verdictStatus } from '../api/verdictStatus.js';
+import { type CheckResult, hasPassed, verdictStatus, withPassed } from '../api/verdictStatus.js';
 import { formatCount, joinSections, plural } from '../common/layout.js';
 import type { Counterexample, Verdict } from '../engines/testing/verdict.js';
 import { discardedLines } from '../output/format/evidence.js';
@@ -11,7 +11,6 @@ import {
   controlLines,
   evidenceLines,
   familyTable,
-  hasPassed,
   theoremTable,
   verdictsOf,
   warningLines,
@@ -42,11 +41,12 @@ export interface CheckError {
   readonly schema: 'boundlab/error@1';
   readonly id: string;
   readonly error: string;
+  readonly passed: false;
 }
 
-function jsonOf(report: Report, timings = true): Verdict | CheckError {
-  if ('verdict' in report) return timings ? report.verdict : { ...report.verdict, seconds: 0 };
-  return { schema: 'boundlab/error@1', id: report.id, error: report.error.message };
+function jsonOf(report: Report, timings = true): CheckResult | CheckError {
+  if ('verdict' in report) return withPassed(timings ? report.verdict : { ...report.verdict, seconds: 0 });
+  return { schema: 'boundlab/error@1', id: report.id, error: report.error.message, passed: false };
 }
 
 /** Returns the exit status of the most serious result. */

@@ -1,7 +1,7 @@
 /** Summarizes the check of many theorems on one screen, or in one row for each theorem. */
 
 import { worstOverBound } from '../api/tightness.js';
-import { verdictStatus } from '../api/verdictStatus.js';
+import { hasPassed, verdictStatus } from '../api/verdictStatus.js';
 import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../common/layout.js';
 import type { Verdict } from '../engines/testing/verdict.js';
 import { assertedClaims, countKilled, maxRatio, warnings } from '../output/format/evidence.js';
@@ -17,7 +17,6 @@ const MAX_FAMILIES = 5;
 export const verdictsOf = (reports: readonly Report[]): Verdict[] =>
   reports.flatMap((report) => ('verdict' in report ? [report.verdict] : []));
 
-export const hasPassed = (verdict: Verdict): boolean => verdictStatus(verdict) === 'as expected';
 const isProved = (verdict: Verdict): boolean => headline(verdict).label === 'PROVED';
 const worstCasesOf = ({ worstCases, claims }: Verdict): Verdict['worstCases'] =>
   worstCases.filter(({ claim }) => claims[claim].expected === 'holds');

@@ -2,7 +2,8 @@
 
 import { plotlyScript } from '../api/node/plotly.js';
 import { escaped } from '../common/escaped.js';
-import type { Figure, ThemeName } from '../output/plots/index.js';
+import type { Figure } from '../output/plots/figure.js';
+import type { ThemeName } from '../output/plots/theme.js';
 import { jsonText } from '../web/html.js';
 
 /** Draws figures in the colors of a theme. */

@@ -3,7 +3,10 @@
 import { extname } from 'node:path';
 import type { ResultTable } from '../engines/reproduce/resultTable.js';
 import { toPng } from '../integrations/image.js';
-import { type Figure, resultsFigure, type ThemeName, toSvg } from '../output/plots/index.js';
+import type { Figure } from '../output/plots/figure.js';
+import { resultsFigure } from '../output/plots/results.js';
+import { toSvg } from '../output/plots/svg.js';
+import type { ThemeName } from '../output/plots/theme.js';
 import { figurePage } from './figurePage.js';
 import { withPngMark } from './fileFormats.js';
 import { expectWritable, writeMarkup, writeOutput } from './files.js';

@@ -100,7 +100,7 @@ function statusText(result: ProveResult): string {
 /** Prints which claims are proved; returns the exit status. */
 export function proveReport(results: readonly ProveResult[], { json, timings }: ReportOptions): number {
   const found = results.map((result) => (timings === false ? { ...result, seconds: 0 } : result));
-  const proved = found.filter(({ status }) => status === 'proved').length;
+  const proved = found.filter(({ passed }) => passed).length;
   if (json) for (const result of found) stdout().write(`${JSON.stringify(result)}\n`);
   else {
     for (const result of new Map(

@@ -12,3 +12,5 @@ export const isCodeFile = (argument: string): boolean => /\.[mc]?[jt]s$/.test(ar
 export const isTheoremFile = (argument: string): boolean => isCodeFile(argument) || argument.endsWith('.json');
 
 export const EXIT = { passed: 0, failed: 1, usage: 2, inconclusive: 3, SIGINT: 130, SIGTERM: 143 } as const;
+
+export const EXIT_BY_OUTCOME = { holds: EXIT.passed, violated: EXIT.failed, inconclusive: EXIT.inconclusive };

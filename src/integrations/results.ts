@@ -34,7 +34,7 @@ function withFigure(table: TableWithIterates): Results {
  * @throws {@link InstanceError} if the problem lacks what a method needs, or a parameter has no value and none can be chosen.
  * @example
  * const on = Problem.fromScenario('large/spectral-dented', { noise: { variance: 0.1 } });
- * run({ SGD: theorem('sgd/nonconvex-fixed-step').at({ eta: [0.01, '1/L'] }), Adam: 'adam' }, { on, steps: 100 }).curves;
+ * run({ SGD: loadTheorem('sgd/nonconvex-fixed-step').at({ eta: [0.01, '1/L'] }), Adam: 'adam' }, { on, steps: 100 }).curves;
  */
 export function run<Name extends string, Measured extends string>(
   curves: Curves<Name>,

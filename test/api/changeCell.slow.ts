@@ -2,7 +2,7 @@
 
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { Problem, type ReproduceOptions, reproduce, run, theorem } from '../../src/index.js';
+import { loadTheorem, Problem, type ReproduceOptions, reproduce, run, theorem } from '../../src/index.js';
 import type { Results } from '../../src/integrations/results.js';
 
 const NESTEROV = 'momentum/nesterov-strongly-convex';
@@ -103,13 +103,13 @@ describe('a variant of the method', () => {
     ['gd:scaling', 'x+ = x - eta*∇f(x)'],
     ['lpf-sgd:pl', 'i = 1..M; u_i ~ normal; x+ = x - eta*mean_i g_i(x + s*u_i)'],
   ] as const)('keeps the cell %s, and has the original next to it', (cell, rule) => {
-    const variant = reproduce(theorem(cell).withMethod(rule));
+    const variant = reproduce(loadTheorem(cell).withMethod(rule));
     expect(valuesOf(variant)).toEqual(valuesOf(reproduce(cell)));
     expect(valuesOf(variant, 'control')).toEqual(valuesOf(variant));
   });
 
   it('fails if it misses the displayed bound', () => {
-    const [variant, original] = reproduce(theorem('gd:pl').withMethod('x+ = x - eta/10*∇f(x)')).curves;
+    const [variant, original] = reproduce(loadTheorem('gd:pl').withMethod('x+ = x - eta/10*∇f(x)')).curves;
     expect(variant.status).toBe('bound exceeded');
     expect(original).toMatchObject({ name: 'original method', rate: rateOf('gd:pl', {}).rate });
   });

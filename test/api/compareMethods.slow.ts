@@ -1,10 +1,10 @@
 /** Tests problems with their noise, and the comparison of methods on them. */
 import { describe, expect, it } from 'vitest';
-import { check, type Loss, Problem, type Results, reproduce, run, theorem } from '../../src/index.js';
-import { resultsFigure } from '../../src/output/plots/index.js';
+import { check, type Loss, loadTheorem, Problem, type Results, reproduce, run } from '../../src/index.js';
+import { resultsFigure } from '../../src/output/plots/results.js';
 
-const gd = theorem('gd/convex-last-iterate-exact');
-const sgd = theorem('sgd/nonconvex-fixed-step');
+const gd = loadTheorem('gd/convex-last-iterate-exact');
+const sgd = loadTheorem('sgd/nonconvex-fixed-step');
 const huber = Problem.fromScenario('convex/huber', { L: 2, kink: 0.125, start: 4 });
 const dented = Problem.fromScenario('large/spectral-dented', { d: 4, noise: { variance: 0.25 } });
 const noisy = { on: dented, steps: 30, runs: 3 };
@@ -120,7 +120,7 @@ describe('at', () => {
   });
 
   it('runs a value outside the hypotheses without a bound, and says why', () => {
-    const outside = [gd.at({ eta: 0.75 }), theorem('momentum/nesterov-convex').at({ eta: 0.75 })];
+    const outside = [gd.at({ eta: 0.75 }), loadTheorem('momentum/nesterov-convex').at({ eta: 0.75 })];
     const { curves, rows } = run(outside, { on: huber, steps: 1 });
     expect(curves.map(({ note }) => note)).toEqual([
       'h = 1.5, not in (0, 1]',
@@ -165,8 +165,8 @@ describe('withMethod', () => {
 describe('run', () => {
   const three = {
     SGD: sgd.at({ eta: 0.01 }),
-    Momentum: theorem('momentum/unified-nonconvex').at({ beta: 0.9, s: 0 }),
-    Adam: theorem('adam/nonconvex-momentum').at({ alpha: 0.1, beta1: 0.9, beta2: 0.999 }),
+    Momentum: loadTheorem('momentum/unified-nonconvex').at({ beta: 0.9, s: 0 }),
+    Adam: loadTheorem('adam/nonconvex-momentum').at({ alpha: 0.1, beta1: 0.9, beta2: 0.999 }),
   };
 
   it('gives all methods one noise and one measure at every iteration, and states them', () => {
@@ -187,7 +187,7 @@ describe('run', () => {
 
   it('gives two theorems on one method the same curve', () => {
     const on = Problem.fromScenario('large/planted-classification', { n: 30, d: 3, noise: { batch: 2 } });
-    const convex = theorem('sgd/smooth-convex-average-fixed-step').at({ eta: 0.1 });
+    const convex = loadTheorem('sgd/smooth-convex-average-fixed-step').at({ eta: 0.1 });
     const results = run({ SGD: sgd.at({ eta: 0.1 }), convex }, { ...noisy, on });
     expect(column(results, 'value', 'convex')).toEqual(
       column(results, 'value').map((x) => expect.closeTo(x as number, 12)),
@@ -223,7 +223,7 @@ describe('run', () => {
   it('says that SVRG draws its own samples', () => {
     const on = Problem.fromData(features, labels, { loss: 'logistic', ridge: 0.1 });
     const { rows, setting } = run(
-      { SVRG: theorem('variance-reduction/svrg').at({ m: 50 }) },
+      { SVRG: loadTheorem('variance-reduction/svrg').at({ m: 50 }) },
       { on, steps: 2, runs: 1 },
     );
     expect(rows[0].noise).toBe('sampled by the method');
@@ -257,7 +257,7 @@ describe('run', () => {
 
   it('draws no band above a curve that falls below the axis', () => {
     const on = Problem.fromData(features, labels, { loss: 'logistic', ridge: 1 });
-    const svrg = theorem('variance-reduction/svrg').at({ m: 200 });
+    const svrg = loadTheorem('variance-reduction/svrg').at({ m: 200 });
     const [low, high] = run(svrg, { on, steps: 30, runs: 3, measure: '|x - x*|^2' }).figure.data.map(
       ({ y }) => y as number[],
     );

@@ -5,7 +5,7 @@ import { options, pathOf } from './publicApi.js';
 
 /** The cursor is at the bar. */
 const CASES = [
-  ["theorem('|')", 'gd/pl-linear'],
+  ["loadTheorem('|')", 'gd/pl-linear'],
   ["check('|')", 'gd/pl-linear'],
   ["reproduce('|')", 'gd/pl-linear'],
   ["property('|')", 'gd/pl-linear'],
@@ -15,7 +15,7 @@ const CASES = [
   ["reproduce('gd:pl', { measure: '|' })", 'dist'],
   ['heavyBall({ | })', 'beta'],
   ["method('|')", 'heavyBall'],
-  ["method('heavyBall').at({ | })", 'beta'],
+  ["loadMethod('heavyBall').at({ | })", 'beta'],
   ["expect(0).toMatchIterates('|')", 'heavyBall'],
   ["expect(0).toMatchIterates('heavyBall', { set: { | } })", 'beta'],
   ["expect(0).toMeetBound('|')", 'gd/pl-linear'],
@@ -27,7 +27,7 @@ const file = pathOf('test/api/editor.ts');
 const text = [
   "import { expect } from 'vitest';",
   "import { problems, property } from '../../src/fastCheck.js';",
-  "import { check, method, Problem, reproduce, theorem } from '../../src/index.js';",
+  "import { check, loadMethod, loadTheorem, method, Problem, reproduce } from '../../src/index.js';",
   "import { heavyBall } from '../../src/methods.js';",
   "import '../../src/vitest.js';",
   ...CASES.map(([line]) => `${line.replace('|', '')};`),

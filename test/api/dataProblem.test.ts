@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { buildPart } from '../../src/engines/reproduce/problem/parts.js';
-import { method, Problem, run } from '../../src/index.js';
+import { loadMethod, Problem, run } from '../../src/index.js';
 import type { Problem as BuiltProblem, Noise } from '../../src/model/problems/problem.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { stream } from '../../src/numerics/random.js';
@@ -27,7 +27,7 @@ describe('Problem.fromData', () => {
   it('repeats a warning in the setting of a result', () => {
     const features = Array.from({ length: 12 }, (_, i) => [i]);
     const on = Problem.fromData(features, features.flat(), { loss: 'squared' });
-    const { setting } = run(method('gradientDescent').at({ eta: 0.01 }), { on, steps: 2 });
+    const { setting } = run(loadMethod('gradientDescent').at({ eta: 0.01 }), { on, steps: 2 });
     expect(setting.join()).toContain('looks like row numbers');
   });
 

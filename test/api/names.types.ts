@@ -8,9 +8,10 @@ import { diagonalQuadratic, positive, record } from '../../src/functions.js';
 import {
   type Assumption,
   ask,
-  bestRate,
   bound,
   check,
+  loadMethod,
+  loadTheorem,
   method,
   noise,
   Problem,
@@ -20,7 +21,6 @@ import {
   type Scenario,
   type Solver,
   scenario,
-  show,
   testProblems,
   theorem,
   worstCase,
@@ -36,12 +36,12 @@ declare const mine: Scenario;
 for (const id of ['gd/pl-linear', 'gd/quasar-convex'] as const) check(id);
 check(computed);
 check(`gd/${computed}`);
-check(theorem(computed));
-theorem('gd/pl-linear').withClaim('gap <= Delta');
-theorem(`gd/${computed}`).withClaim('gap <= Delta');
+check(loadTheorem(computed));
+loadTheorem('gd/pl-linear').withClaim('gap <= Delta');
+loadTheorem(`gd/${computed}`).withClaim('gap <= Delta');
 expect(0).toMeetBound(computed);
 // @ts-expect-error
-theorem('gd/pl-linaer');
+loadTheorem('gd/pl-linaer');
 // @ts-expect-error
 check('gd/pl-linaer');
 // @ts-expect-error
@@ -49,11 +49,7 @@ ask('gd/pl-linaer');
 // @ts-expect-error
 bound('gd/pl-linaer', {});
 // @ts-expect-error
-bestRate('gd/pl-linaer');
-// @ts-expect-error
 prove('gd/pl-linaer');
-// @ts-expect-error
-show('gd/pl-linaer');
 // @ts-expect-error
 worstCase('gd/pl-linaer');
 // @ts-expect-error
@@ -72,25 +68,25 @@ theorem({ source: 'Smith 2024, Theorem 1', method: 'x+ = x - ∇f(x)/L', claim: 
 reproduce('sgd:pl');
 reproduce('sgd:convex:other');
 reproduce(`${computed}:pl`);
-theorem('sgd:pl').subject;
-theorem(`${computed}:pl`).subject;
+loadTheorem('sgd:pl').subject;
+loadTheorem(`${computed}:pl`).subject;
 // @ts-expect-error
 reproduce('sdg:pl');
 // @ts-expect-error
 reproduce('sgd:nonconvex');
 // @ts-expect-error
-theorem('sdg:pl');
+loadTheorem('sdg:pl');
 
 // Methods
-method('heavyBall').at({ beta: 0.9 });
+loadMethod('heavyBall').at({ beta: 0.9 });
 method('x+ = x - eta*g(x)');
 method(computed);
-run(['adam', 'gd/pl-linear', 'x+ = x - g(x)', ['i ~ 1..n', 'x+ = x - ∇f_i(x)'], theorem('sgd:pl')], { on });
+run(['adam', 'gd/pl-linear', 'x+ = x - g(x)', ['i ~ 1..n', 'x+ = x - ∇f_i(x)'], loadTheorem('sgd:pl')], { on });
 run({ first: 'adam', second: computed }, { on });
 expect(0).toMatchIterates('x+ = x - g(x)');
 expect(0).toMatchIterates(computed);
 // @ts-expect-error
-method('heavyball');
+loadMethod('heavyball');
 // @ts-expect-error
 run('adamm', { on });
 // @ts-expect-error
@@ -170,7 +166,7 @@ problems(['convex', 'lipschitz(G)', 'minimizer']).map(({ L }) => L);
 const free: Solver = (_gradient, x, _steps, { L, eta, myParam }) => x.map((entry) => entry * L * eta * myParam);
 const named: Solver<'convex' | 'smooth(L)', 'beta'> = (_gradient, x, _steps, { L, beta, prox }) => prox(x, beta / L);
 run({ free, named }, { on });
-theorem('gd/pl-linear').withMethod(named);
+loadTheorem('gd/pl-linear').withMethod(named);
 // @ts-expect-error
 export const unassumed: Solver<'convex' | 'lipschitz(G)'> = (_gradient, x, _steps, { L }) => x.map(() => L);
 // @ts-expect-error

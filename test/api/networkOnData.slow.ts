@@ -5,12 +5,12 @@ import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js'
 import { buildPart } from '../../src/engines/reproduce/problem/parts.js';
 import {
   type DataProblemOptions,
+  loadTheorem,
   type Noise,
   Problem,
   reproduce,
   run,
   type ScenarioProblem,
-  theorem,
 } from '../../src/index.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { expectClose } from '../support/expectClose.js';
@@ -34,7 +34,7 @@ it('agrees with NumPy on the gradient and on a run of gradient descent', () => {
   expect(on.start).toEqual(reference.start);
   const gradient = on.gradient(on.start);
   for (const [j, entry] of reference.gradient.entries()) expectClose(gradient[j], entry, { scale: 1 });
-  const { rows } = run(theorem('gd/nonconvex-min-gradient').at({ eta: '1/L' }), { on, steps: 20, measure: 'loss' });
+  const { rows } = run(loadTheorem('gd/nonconvex-min-gradient').at({ eta: '1/L' }), { on, steps: 20, measure: 'loss' });
   for (const [k, loss] of reference.losses.entries()) expectClose(rows[k].value!, loss, { scale: 1 });
 });
 
@@ -99,7 +99,7 @@ it.each(['bfgs', 'l-bfgs', 'conjugate-gradient'])('runs %s under the claim of it
 });
 
 it('keeps the claim of a cell for another method', () => {
-  const variant = theorem('conjugate-gradient:non-convex').withMethod('x+ = x - ∇f(x)/M');
+  const variant = loadTheorem('conjugate-gradient:non-convex').withMethod('x+ = x - ∇f(x)/M');
   expect(run(variant, { on: small(), steps: 5 }).curves[0].claim).toMatch(/^min_/);
 });
 

@@ -1,6 +1,15 @@
 /** Compares the standard figures with plain code that shares nothing with the library, and tests the options behind them. */
 import { describe, expect, it } from 'vitest';
-import { type Loss, method, Problem, type Results, reproduce, run, theorem } from '../../src/index.js';
+import {
+  type Loss,
+  loadMethod,
+  loadTheorem,
+  method,
+  Problem,
+  type Results,
+  reproduce,
+  run,
+} from '../../src/index.js';
 
 type Vector = number[];
 
@@ -45,8 +54,8 @@ describe('SVRG against SGD per pass', () => {
   const runs = 400;
   const on = Problem.fromData(X, classes, { ...classification, noise: { batch: 1 } });
   const curves = {
-    SVRG: theorem('variance-reduction/svrg').at({ eta, m }),
-    SGD: theorem('sgd/needell-ward-srebro').at({ eta }),
+    SVRG: loadTheorem('variance-reduction/svrg').at({ eta, m }),
+    SGD: loadTheorem('sgd/needell-ward-srebro').at({ eta }),
   };
   const results = run(curves, { on, passes: 9, runs, measure: 'gap' });
   let state = 1;
@@ -132,7 +141,7 @@ describe('FISTA against ISTA on a lasso', () => {
   });
 
   it('never reports a violation from an estimated optimum', () => {
-    const slow = theorem(curves.ISTA).withMethod('x+ = prox(eta/999*h, x - eta/999*∇f(x))');
+    const slow = loadTheorem(curves.ISTA).withMethod('x+ = prox(eta/999*h, x - eta/999*∇f(x))');
     const [curve] = run(slow, { on, steps: 50 }).curves;
     expect(curve).toMatchObject({ status: 'inconclusive', note: expect.stringContaining('only estimated') });
   });
@@ -156,7 +165,7 @@ describe('FedAvg on data split by label', () => {
     iterate(w, H, (y) => add(y, -eta, logisticGradient(y, rows)));
 
   it('has the gaps of plain FedAvg after each round', () => {
-    const results = run(method('fedAvg').at({ eta: 0.5, H: [1, 5] }), { on, rounds: 8 });
+    const results = run(loadMethod('fedAvg').at({ eta: 0.5, H: [1, 5] }), { on, rounds: 8 });
     for (const H of [1, 5]) {
       const plain = iterate(zero, 8, (w) => meanOf(shards.map((rows) => local(w, rows, 0.5, H)[H])));
       expect(column(results, 'value', `H = ${H}`)).toEqual(closeTo(plain.map((w) => logistic(w) - logisticMinimum)));
@@ -167,7 +176,7 @@ describe('FedAvg on data split by label', () => {
   it('counts the rounds of a theorem whose iterations are local steps', () => {
     const eta = 0.05;
     const H = 5;
-    const results = run(theorem('distributed/local-gd-heterogeneous-convex').at({ eta, H }), { on, rounds: 8 });
+    const results = run(loadTheorem('distributed/local-gd-heterogeneous-convex').at({ eta, H }), { on, rounds: 8 });
     const averages: Vector[] = [];
     iterate(zero, 8, (w) => {
       const paths = shards.map((rows) => local(w, rows, eta, H));
@@ -187,7 +196,7 @@ describe('FedAvg on data split by label', () => {
     ];
     const values = { eta: 0.5, H: 3 };
     const results = run(
-      { system: method(equations).at(values), builtin: method('fedAvg').at(values) },
+      { system: method(equations).at(values), builtin: loadMethod('fedAvg').at(values) },
       { on, rounds: 4 },
     );
     for (const name of ['value', 'x', 'passes'])
@@ -231,7 +240,7 @@ describe('a method without a theorem', () => {
 
   it('gives g(x) in a rule the noise of the problem', () => {
     const noisy = Problem.fromData(X, classes, { ...classification, noise: { batch: 2 } });
-    const curves = { rule: 'x+ = x - g(x)', builtin: method('stochasticGradientDescent').at({ eta: 1 }) };
+    const curves = { rule: 'x+ = x - g(x)', builtin: loadMethod('stochasticGradientDescent').at({ eta: 1 }) };
     const results = run(curves, { on: noisy, steps: 5 });
     for (const name of ['high', 'gradients']) expect(column(results, name)).toEqual(column(results, name, 'builtin'));
   });
@@ -298,7 +307,7 @@ describe('a sweep over the problem', () => {
 
   it('finds that the noise floor of SGD falls like 1/batch', () => {
     const on = Problem.fromData(X, classes, { ...classification, noise: { batch: 1 } });
-    const sgd = method('stochasticGradientDescent').at({ eta: 0.5 });
+    const sgd = loadMethod('stochasticGradientDescent').at({ eta: 0.5 });
     const [{ fitted }] = reproduce(sgd, { on, sweep: { batch: [1, 64] }, steps: 200, runs: 40 }).curves;
     expect(fitted).toBeCloseTo(-1, 0);
   });
@@ -322,7 +331,7 @@ describe('invalid input', () => {
     ['nesterov', { passes: 0.5 }, /passes.*Allow more/],
     ['sgd', {}, /Did you mean "stochasticGradientDescent"/],
     ['x+ = x - a*∇f(x)', {}, /a has no value.*\.at/],
-    [method('nesterov').at({ lr: 1 }), {}, /no parameter "lr".*eta/],
+    [loadMethod('nesterov').at({ lr: 1 }), {}, /no parameter "lr".*eta/],
     ['gradientTracking', {}, /"network"/],
     ['x_{i,k+1} = sum_{j=1}^{n} W_{j,i}*(x_{j,k} - ∇f_j(x_{j,k})), i = 1..n', {}, /no network.*'ring'/],
   ])('names the remedy for running %o with %o', (curves, options, message) => {

@@ -1,6 +1,6 @@
 /** Tests the iterates of `run`, measures that are functions, several problems in one result, and the labels of figures. */
 import { describe, expect, it, vi } from 'vitest';
-import { method, Problem, reproduce, run, theorem } from '../../src/index.js';
+import { loadTheorem, method, Problem, reproduce, run } from '../../src/index.js';
 
 const parabola = (start: number, options = {}) =>
   Problem.fromFunction(([x]) => [(x * x) / 2, [x]], { start: [start], ...options });
@@ -9,7 +9,7 @@ const descent = method('x+ = x - eta*∇f(x)');
 const halving = { GD: descent.at({ eta: 0.5 }) };
 const firstCoordinate = (x: Float64Array) => x[0];
 const noisy = Problem.fromScenario('large/spectral-dented', { d: 4, noise: { variance: 0.25 } });
-const sgd = theorem('sgd/nonconvex-fixed-step').at({ eta: 0.1 });
+const sgd = loadTheorem('sgd/nonconvex-fixed-step').at({ eta: 0.1 });
 
 describe('iterates', () => {
   it('returns them only on request', () => {

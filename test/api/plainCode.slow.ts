@@ -3,7 +3,18 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { problems, property } from '../../src/fastCheck.js';
 import { diagonalQuadratic, positive, record } from '../../src/functions.js';
-import { check, on, Problem, replay, reproduce, run, type Solver, scenario, theorem } from '../../src/index.js';
+import {
+  check,
+  loadTheorem,
+  on,
+  Problem,
+  replay,
+  reproduce,
+  run,
+  type Solver,
+  scenario,
+  theorem,
+} from '../../src/index.js';
 import { huber } from '../../src/scenarios.js';
 import { boundlab, emptyFolder, writeText } from '../cli/boundlab.js';
 import { CONVEX, descent, FORMS, logCosh } from '../support/solvers.js';
@@ -46,7 +57,7 @@ describe('a bound function', () => {
     ],
   ])('shows the line of an exception in a %s', async (_, fields) => {
     const folder = emptyFolder();
-    const text = `import { theorem } from 'boundlab';
+    const text = `import { loadTheorem, theorem } from 'boundlab';
       export default theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], measure: 'gap', ${fields} });`;
     const { status, stderr } = await boundlab(['check', writeText(folder, 'mine.ts', text), '--quick'], folder);
     expect(stderr).toMatch(/mine\.ts:3: error: the code threw Error: mine/);
@@ -56,7 +67,7 @@ describe('a bound function', () => {
 
 describe('a solver', () => {
   it.each(Object.entries(FORMS))('has the rate of its cell if it %s', { tags: 'release' }, (_, wrap) => {
-    const [mine, original] = reproduce(theorem('gd:pl').withMethod(wrap(descent()))).curves;
+    const [mine, original] = reproduce(loadTheorem('gd:pl').withMethod(wrap(descent()))).curves;
     expect(mine.fitted).toBeCloseTo(original.fitted!, 6);
   });
 

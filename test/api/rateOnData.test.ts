@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
-import { Problem, reproduce, theorem } from '../../src/index.js';
+import { loadTheorem, Problem, reproduce } from '../../src/index.js';
 
 // The factors are (1 - 1/kappa)^2, from NumPy's singular values of the standardized columns with an intercept.
 describe.each([
@@ -26,7 +26,7 @@ describe.each([
   });
 
   it('has no factor as the control of a variant either', () => {
-    const variant = theorem('gd:pl').withMethod('x+ = x - 1.5*eta*∇f(x)');
+    const variant = loadTheorem('gd:pl').withMethod('x+ = x - 1.5*eta*∇f(x)');
     expect(reproduce(variant, { on: load(false), set: { T: 100 } }).curves[1].rate).toBeNull();
   });
 });

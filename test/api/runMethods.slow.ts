@@ -6,6 +6,7 @@ import {
   BoundlabError,
   builtins,
   library,
+  loadTheorem,
   Problem,
   reproduce,
   run,
@@ -40,7 +41,7 @@ const proved = Object.entries(library.theorems)
   .flatMap(([id]) => problemFor(id).map((on) => ({ id, on })));
 
 it.each(proved)('never exceeds the bound of $id for any value of a parameter', ({ id, on }) => {
-  const stated = theorem(id);
+  const stated = loadTheorem(id);
   // Few runs ever draw the replaced example.
   const options = { on, steps: 31, runs: stated.training ? 100 : 4 };
   const { rows, curves } = run(stated, options);
@@ -61,7 +62,7 @@ it.each(proved)('never exceeds the bound of $id for any value of a parameter', (
 });
 
 it('keeps a given value at every point of a planned sweep', () => {
-  const { rows, curves } = reproduce(theorem('gd/convex-last-iterate-exact').at({ eta: '1/(4*L)' }));
+  const { rows, curves } = reproduce(loadTheorem('gd/convex-last-iterate-exact').at({ eta: '1/(4*L)' }));
   expect(curves.map(({ role, status }) => [role, status])[0]).toEqual(['method', 'same rate']);
   expect(rows.filter(({ role }) => role === 'method').map(({ h }) => h)).toEqual(new Array(13).fill(0.25));
 });

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type GeneratedProblem, problems } from '../../src/fastCheck.js';
-import { checkIterate, Problem, theorem } from '../../src/index.js';
+import { checkIterate, loadTheorem, Problem } from '../../src/index.js';
 import { explainIterate } from '../../src/output/format/iterate.js';
 
 const ISTA = 'composite/proximal-gradient-convex';
@@ -47,7 +47,7 @@ it('tolerates infeasibility only of the size of a rounding error', () => {
 });
 
 it("prints the solver's iterate next to that of the theorem's method", () => {
-  const descent = theorem('gd/convex-last-iterate-exact');
+  const descent = loadTheorem('gd/convex-last-iterate-exact');
   const problem = { ...Problem.fromScenario('convex/huber', { L: 1, kink: 1 / 8, start: 1 }), set: { h: 1 } };
   const result = checkIterate(descent, { problem, k: 3, iterates: [[0.75]] });
   expect(result.iterates).toEqual({ solver: [0.75], method: [0.625] });

@@ -2,12 +2,14 @@
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { bestRate } from '../../src/api/bestRate.js';
 import type * as Entry from '../../src/index.js';
 import { solveSdp } from '../../src/numerics/sdp/solve.js';
 import { fromSdpa } from '../support/fromSdpa.js';
 
-const { ask, bestRate, InstanceError, prove, theorem, UnsupportedError, verify, worstCase }: typeof Entry =
-  await import(pathToFileURL(createRequire(import.meta.url).resolve('boundlab')).href);
+const { ask, InstanceError, prove, theorem, UnsupportedError, verify, worstCase }: typeof Entry = await import(
+  pathToFileURL(createRequire(import.meta.url).resolve('boundlab')).href
+);
 
 const ID = 'gd/convex-last-iterate-exact';
 /** L D^2 / (4 N + 2) at L = D = 1: Drori & Teboulle, Performance of first-order methods for smooth convex minimization, 2014. */

@@ -62,7 +62,7 @@ it.runIf(IS_POSIX)('takes the format of a symbolic link from its target', async 
 it.each([
   `worst-case ${GD} --steps 1 --certify`,
   `worst-case ${GD} --steps 1 --export`,
-  `prove ${GD} --out`,
+  `prove ${GD} --certify`,
   `run ${GD} --tight --parquet`,
   'check --where a>1 --claim a^2>=a --quick --workers 1 --junit',
 ])('replaces its own output, whatever the name: %s', async (command) => {

@@ -1,6 +1,6 @@
 /** Tests that a .tex file is refused, and that the example in the hint is read. */
 import { expect, it } from 'vitest';
-import { check, theorem } from '../../src/index.js';
+import { check, loadTheorem } from '../../src/index.js';
 import { boundlab, emptyFolder, ONE_ERROR, writeText } from './boundlab.js';
 
 const PROBLEM = 'boundlab reads formulas in LaTeX, but not .tex files';
@@ -22,7 +22,7 @@ it('refuses a .tex file in the API', () => {
   // @ts-expect-error The compiler refuses it too.
   expect(() => check('paper.tex')).toThrow(PROBLEM);
   // @ts-expect-error
-  expect(() => theorem('paper.tex')).toThrow(PROBLEM);
+  expect(() => loadTheorem('paper.tex')).toThrow(PROBLEM);
 });
 
 it('reads the theorem file in the hint', async () => {

@@ -2,8 +2,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { saveCsv, saveSvg, show, table, tableHtml } from '../../src/notebook.js';
-import type { Figure } from '../../src/output/plots/index.js';
+import { saveCsv, saveSvg, show, showTable } from '../../src/notebook.js';
+import type { Figure } from '../../src/output/plots/figure.js';
 
 const figure: Figure = {
   data: [{ type: 'scatter', mode: 'lines', name: 'measured', x: [1, 2], y: [3, 4] }],
@@ -54,14 +54,6 @@ describe('show', () => {
   });
 });
 
-describe('table', () => {
-  it('shows rows as HTML', () => {
-    const shown = listening();
-    table([{ k: 1 }]);
-    expect(shown).toEqual([['text/html', tableHtml([{ k: 1 }])]]);
-  });
-});
-
 describe('saving', () => {
   it('writes a figure as SVG, and a table as CSV with quotes and all digits', () => {
     const folder = mkdtempSync(join(tmpdir(), 'boundlab-notebook-'));
@@ -73,9 +65,12 @@ describe('saving', () => {
   });
 });
 
-describe('tableHtml', () => {
+describe('showTable', () => {
   it('writes numbers to four digits, texts escaped, and nothing for null', () => {
-    const html = tableHtml([{ k: 1 / 3, 'a < b': 'x & y', none: null }]);
+    const shown = listening();
+    showTable([{ k: 1 / 3, 'a < b': 'x & y', none: null }]);
+    const [[type, html]] = shown;
+    expect(type).toBe('text/html');
     expect(html).toContain('<td style="text-align: right">0.3333</td>');
     expect(html).toContain('<th style="text-align: left">a &lt; b</th>');
     expect(html).toContain('<td style="text-align: left">x &amp; y</td>');

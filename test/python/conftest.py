@@ -22,7 +22,7 @@ def pytest_runtest_setup(item):
 
 @pytest.fixture(scope="session")
 def gd():
-    return bl.theorem("gd/convex-last-iterate-exact")
+    return bl.load_theorem("gd/convex-last-iterate-exact")
 
 
 @pytest.fixture(scope="session")

@@ -18,7 +18,7 @@ def heavy_ball(gradient, start, steps):
 def test_passes_a_solver_in_float32():
     bl.assert_same_iterates(heavy_ball, "heavyBall", eta=0.1, beta=0.9)
     bl.assert_same_iterates(heavy_ball, ["m+ = 0.9*m + g(x)", "x+ = x - 0.1*m+"])
-    bl.assert_same_iterates(heavy_ball, bl.theorem("momentum/stochastic-pl"), alpha=1, beta=0.9)
+    bl.assert_same_iterates(heavy_ball, bl.load_theorem("momentum/stochastic-pl"), alpha=1, beta=0.9)
 
 
 def test_reports_the_first_difference_of_an_optimizer():

@@ -37,7 +37,7 @@ def wait_until_ended(pid):
 
 
 def bound_at(k):
-    return bl.theorem("gd/convex-last-iterate-exact").bound(L=1, D=1, h=1, k=k)
+    return bl.load_theorem("gd/convex-last-iterate-exact").bound(L=1, D=1, h=1, k=k)
 
 
 def test_import_starts_no_engine_and_loads_no_library():
@@ -65,7 +65,7 @@ def test_death_of_the_engine_is_reported_and_the_next_call_works(gd):
 
 CLIENT = """
 import sys, boundlab as bl
-gd = bl.theorem("gd/convex-last-iterate-exact")
+gd = bl.load_theorem("gd/convex-last-iterate-exact")
 print(bl._engine._engines[0].process.pid, flush=True)
 if sys.argv[1] == "busy":
     gd.bound(L=1, D=1, h=1, k=0)

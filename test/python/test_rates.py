@@ -107,5 +107,5 @@ def test_rate_and_floor_agree_with_numpy(cell, method, values, layout):
 
 
 def test_a_variant_keeps_its_cell():
-    variant, original = bl.reproduce(bl.theorem("gd:scaling").with_method("x+ = x - eta*grad f(x)")).curves
+    variant, original = bl.reproduce(bl.load_theorem("gd:scaling").with_method("x+ = x - eta*grad f(x)")).curves
     assert (variant.variable, variant.fitted) == ("kappa", original.fitted)

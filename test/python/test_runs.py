@@ -74,7 +74,7 @@ def test_results_on_the_same_axes_stay_distinct_and_in_view():
     ax = plt.subplots()[1]
     for variance in (100, 1, 0.01):
         on = bl.Problem.from_scenario("large/spectral-dented", d=4, noise={"variance": variance})
-        bl.run(bl.theorem("sgd/nonconvex-fixed-step").at(eta=0.1), on, 20).plot(ax)
+        bl.run(bl.load_theorem("sgd/nonconvex-fixed-step").at(eta=0.1), on, 20).plot(ax)
     plt.close()
     low, high = ax.get_ylim()
     assert all(low < line.get_ydata()[-1] < high for line in ax.lines)
@@ -176,7 +176,7 @@ def test_reproduces_the_rate_of_a_new_theorem():
 
 def test_check_refutes_a_wrong_stochastic_solver_without_retyping_the_theorem():
     ascent = bl.optimizer(lambda lr: lambda x, gradient: x + lr * gradient, lr="eta")
-    assert bl.theorem("sgd/nonconvex-fixed-step").with_method(ascent).check(quick=True).verdict == "violated"
+    assert bl.load_theorem("sgd/nonconvex-fixed-step").with_method(ascent).check(quick=True).verdict == "violated"
 
 
 @pytest.mark.parametrize("loss", [lambda w: w @ w, lambda w: (w, w), lambda w: (1, w[:1]), lambda w: (1, [w])])

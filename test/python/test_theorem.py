@@ -89,7 +89,7 @@ def test_inference_adds_only_what_is_missing():
     ],
 )
 def test_check_agrees_with_the_command_line(definition, arguments):
-    theorem = bl.theorem(definition) if isinstance(definition, str) else bl.theorem(**definition)
+    theorem = bl.load_theorem(definition) if isinstance(definition, str) else bl.theorem(**definition)
     ours = theorem.check(seed=7).raw
     command = [find_node(), MAIN, "check", *arguments, "--seed", "7", "--json", "--workers", "1"]
     theirs = json.loads(subprocess.run(command, capture_output=True).stdout)
@@ -114,7 +114,7 @@ def results(gd, mine):
     problem = bl.Problem.from_scenario("data/logistic-regression")
     return {
         "violated": violated,
-        "holds": bl.theorem("gd/pl-linear").check(),
+        "holds": bl.load_theorem("gd/pl-linear").check(),
         "replay": violated.theorem.replay(violated.counterexample),
         "worst case": gd.worst_case(2),
         "worst cases": gd.worst_case([1, 2]),
@@ -184,7 +184,7 @@ def test_run_on_a_python_function(gd):
 @pytest.mark.parametrize(
     "attempt, kind, message",
     [
-        (lambda gd: bl.theorem("gd/pl-liner"), bl.DefinitionError, "gd/pl-linear"),
+        (lambda gd: bl.load_theorem("gd/pl-liner"), bl.DefinitionError, "gd/pl-linear"),
         (lambda gd: bl.theorem(method="x+ = x - (", claim="gap <= 1"), bl.DefinitionError, r"x\+ = x - \("),
         (lambda gd: bl.theorem(asumes=["convex"], claim="1 <= 2"), bl.DefinitionError, "assumes"),
         (lambda gd: bl.theorem(method=print, claim="gap <= 1"), bl.DefinitionError, "bl.optimizer"),
@@ -193,7 +193,7 @@ def test_run_on_a_python_function(gd):
         (lambda gd: gd.worst_case(3, h=5), bl.InstanceError, "h"),
         (lambda gd: bl.run(gd, "convex/huber", 5), bl.InstanceError, "expected a Problem"),
         (lambda gd: bl.Problem.from_scenario("convex/huber").gradient([1, 2]), bl.InstanceError, "length 1"),
-        (lambda gd: bl.theorem("adam/update-size").worst_case(2), bl.UnsupportedError, "method|computation"),
+        (lambda gd: bl.load_theorem("adam/update-size").worst_case(2), bl.UnsupportedError, "method|computation"),
     ],
 )
 def test_invalid_input_raises_a_typed_exception(gd, attempt, kind, message):
@@ -223,6 +223,6 @@ def test_analyze_certifies_the_constants_that_numpy_computes():
 
 
 def test_checks_another_claim_for_a_theorem_of_the_handbook():
-    weaker = bl.theorem("gd/pl-linear").with_claim("gap <= Delta")
+    weaker = bl.load_theorem("gd/pl-linear").with_claim("gap <= Delta")
     assert weaker.check(quick=True).verdict == "holds"
     assert weaker.with_claim("gap <= Delta/2^k").check(quick=True).verdict == "violated"

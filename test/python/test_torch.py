@@ -69,7 +69,7 @@ def test_a_model_is_split_by_its_targets():
     torch.manual_seed(0)
     data = (torch.nn.Linear(3, 2), torch.nn.CrossEntropyLoss(), torch.randn(24, 3), torch.tensor([1, 0, 0, 1] * 6))
     problems = [bl.Problem.from_model(*data, workers=2, split=split) for split in ("label", data[3].tolist(), "random")]
-    by_label, listed, at_random = (bl.run(bl.method("fedAvg").at(eta=0.5), p, rounds=2).curves[0].last for p in problems)
+    by_label, listed, at_random = (bl.run(bl.load_method("fedAvg").at(eta=0.5), p, rounds=2).curves[0].last for p in problems)
     assert by_label == listed != at_random
 
 

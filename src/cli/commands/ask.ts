@@ -13,6 +13,8 @@ import { EXIT, UsageError } from '../usage.js';
 
 interface Options extends InlineOptions, AskOptions {
   readonly write?: boolean;
+  /** Set by `check`, for which a theorem with a `?` is inconclusive. */
+  readonly isCheck?: boolean;
   /** A folder that stores the solved worst cases. */
   readonly out?: string;
   readonly json?: boolean;
@@ -40,11 +42,11 @@ export async function ask([argument, ...files]: string[], options: Options): Pro
 
 /** Answers the queries of a theorem and prints the answers. */
 export function printAnswers(selected: SelectedTheorem, options: Options): AskResult[] {
-  const { claimIndex, set, steps, proof, cache, write, json } = options;
+  const { claimIndex, set, steps, proof, cache, write, json, isCheck } = options;
   const query = { claimIndex, set, steps, proof, cache };
   const answers = requirePep(selected, () => infer(selected, query, progressLines(options)));
   for (const [i, answer] of answers.entries()) {
-    if (json) stdout().write(`${JSON.stringify(answer)}\n`);
+    if (json) stdout().write(`${JSON.stringify(isCheck ? { ...answer, passed: false } : answer)}\n`);
     else
       printReport(
         `${i > 0 ? '\n' : ''}${explainAnswer(answer, selected.style)}`,

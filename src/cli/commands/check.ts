@@ -99,8 +99,9 @@ async function checkArguments(args: string[], options: Options, cases: JUnitCase
       json: options.json,
       quiet: options.quiet,
       proof: false,
+      isCheck: true,
     });
-  const inputError = checked.failure ?? validations.find(({ verdict }) => verdict === 'violated');
+  const inputError = checked.failure ?? validations.find(({ passed }) => !passed);
   const status = inputError ? EXIT.usage : statusOf(checked.reports);
   return queries.length > 0 && status === EXIT.passed ? EXIT.inconclusive : status;
 }
@@ -110,9 +111,10 @@ async function checkArguments(args: string[], options: Options, cases: JUnitCase
  * claim, and measured/bound for any other claim.
  */
 async function verdictPlotter(file: string): Promise<(verdicts: readonly Verdict[]) => Promise<void>> {
-  const [{ plotFormat, writeFigures }, { orderFigure, verdictFigure }] = await Promise.all([
+  const [{ plotFormat, writeFigures }, { orderFigure }, { verdictFigure }] = await Promise.all([
     import('../plot.js'),
-    import('../../output/plots/index.js'),
+    import('../../output/plots/order.js'),
+    import('../../output/plots/verdict.js'),
   ]);
   const format = plotFormat(file);
   return async (verdicts) => {

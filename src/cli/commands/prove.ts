@@ -19,7 +19,9 @@ interface Options extends InlineOptions {
   readonly claimIndex?: number;
   readonly write?: boolean;
   readonly latex?: boolean;
-  /** The proof file, or a folder for several theorems. */
+  /** The proof file. */
+  readonly certify?: string;
+  /** A folder that stores one result for each claim. */
   readonly out?: string;
   /** The file for the Lean export. */
   readonly lean?: string;
@@ -40,7 +42,7 @@ export interface ProveOutput extends Omit<ProveResult, 'files'> {
 }
 
 export async function prove(args: string[], options: Options): Promise<number> {
-  const { write, latex, lean, shard, inline } = options;
+  const { write, latex, lean, certify, shard, out, inline } = options;
   const [argument] = args;
   if (options.standalone && !lean)
     throw new UsageError({ where: '--standalone', problem: 'this flag requires --lean FILE' });
@@ -52,51 +54,50 @@ export async function prove(args: string[], options: Options): Promise<number> {
       problem: '--set requires --best-rate',
       advice: 'A proof covers the whole parameter range of the theorem.',
     });
-  const exportFlag = write ? '--write' : latex ? '--latex' : lean ? '--lean' : undefined;
-  if (shard && exportFlag)
+  const exportFlag = write ? '--write' : latex ? '--latex' : lean ? '--lean' : certify ? '--certify' : undefined;
+  const manyFlag = shard ? '--shard' : out ? '--out' : undefined;
+  if (manyFlag && exportFlag)
     throw new UsageError({
       where: exportFlag,
-      problem: 'this flag needs a single proof, so it cannot be combined with --shard',
+      problem: `this flag needs a single proof, so it cannot be combined with ${manyFlag}`,
     });
-  if (shard || (!exportFlag && select(workspace, [argument]).length > 1)) return proveAll(args, options);
+  if (manyFlag || (!exportFlag && select(workspace, [argument]).length > 1)) return proveAll(args, options);
   const selected = selectTheorem(workspace, argument);
-  const isOfOneClaim = exportFlag || options.out || options.claimIndex !== undefined;
+  const isOfOneClaim = exportFlag || options.claimIndex !== undefined;
   const hasSeveral = selected.theorem.claims.filter(({ expected }) => expected === 'holds').length > 1;
   return hasSeveral && !isOfOneClaim ? proveAll(args, options) : proveOne(selected, options);
 }
 
 function proveOne(selected: SelectedTheorem, options: Options): number {
-  const { claimIndex, timeLimit, write, latex, lean, standalone, out, json } = options;
+  const { claimIndex, timeLimit, write, latex, lean, standalone, certify, json } = options;
   if (write && !selected.path)
     throw new UsageError({
       where: '--write',
       problem: `"${selected.style.name}" is not a .ts or .js file`,
-      advice: 'Pass the path of a theorem file, or save the proof with --out FILE.',
+      advice: 'Pass the path of a theorem file, or save the proof with --certify FILE.',
     });
-  for (const file of [out, lean]) if (file !== undefined) expectWritable(file);
+  for (const file of [certify, lean]) if (file !== undefined) expectWritable(file);
   const request = {
     claimIndex,
     timeLimit,
     latex: latex && !json,
     lean: lean !== undefined,
     standalone,
-    proofFile: out !== undefined,
+    proofFile: certify !== undefined,
   };
   const { files = {}, ...result } = proveClaim(selected, request, progressLines(options));
   if (write && result.status === 'proved' && !result.fromTheorem) writeProof(selected, result);
-  if (files.proof) writeOutput(out!, files.proof);
+  if (files.proof) writeOutput(certify!, files.proof);
   if (files.lean) writeOutput(lean!, withChecksumLine(files.lean, 'lean'));
-  const output: ProveOutput = {
-    ...result,
-    outputFile: files.proof && out,
-    lean: files.lean ? checkWithLean(files.lean, progressLines(options)) : undefined,
-  };
+  const answer = files.lean ? checkWithLean(files.lean, progressLines(options)) : undefined;
+  const passed = result.passed && answer?.status !== 'refused';
+  const output: ProveOutput = { ...result, passed, outputFile: files.proof && certify, lean: answer };
   const leanNotes = output.lean ? explainLeanAnswer(lean!, output.lean, standalone, result.leanRestriction) : [];
   if (json) stdout().write(`${JSON.stringify(output)}\n`);
   else if (files.latex) printReport(files.latex, leanNotes);
   else printReport(explainProof(result, selected.style), [...leanNotes, ...notes(output, selected, options)]);
   if (output.lean?.status === 'refused') return EXIT.failed;
-  return result.status === 'proved' ? EXIT.passed : EXIT.inconclusive;
+  return passed ? EXIT.passed : EXIT.inconclusive;
 }
 
 function notes(

@@ -1,6 +1,6 @@
 /** The `replay` command: recomputes a saved counterexample with the theorem as it is now. */
 
-import { type Replay, replay as recompute, replayOptions } from '../../api/replay.js';
+import { type ReplayResult, replay as recompute, replayOptions } from '../../api/replay.js';
 import { theoremFromInline } from '../../api/theoremJson.js';
 import { BoundlabError } from '../../common/errors.js';
 import { FileError } from '../../common/fileError.js';
@@ -21,15 +21,14 @@ export async function replay([path]: string[], { json }: { readonly json?: boole
   const style = { name, highlight: COLORS[result.verdict], recordedStatement: saved.recorded.statement };
   stdout().write(`${json ? JSON.stringify(result) : explainReplay(result, theorem, style)}\n`);
   if (result.verdict === 'inconclusive') return EXIT.inconclusive;
-  const expected = theorem.claims[result.claim.index]?.expected ?? 'holds';
-  return result.verdict === expected ? EXIT.passed : EXIT.failed;
+  return result.passed ? EXIT.passed : EXIT.failed;
 }
 
 function replaySaved(
   path: string,
   saved: CounterexampleFile,
   workspace: Workspace,
-): { theorem: Theorem; result: Replay } {
+): { theorem: Theorem; result: ReplayResult } {
   try {
     const theorem = saved.inline ? theoremFromInline(saved.inline) : selectOne(workspace, saved.id).theorem;
     const isUserTheorem = saved.inline !== undefined || workspace.displayNames.has(saved.id);

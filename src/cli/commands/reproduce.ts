@@ -8,6 +8,7 @@ import { expectExperiment } from '../../api/experiments/declaredExperiments.js';
 import type { ExperimentOptions } from '../../api/experiments/experimentOptions.js';
 import { rateTable } from '../../api/experiments/rateTable.js';
 import { listExperiments, reproduceTheorem } from '../../api/experiments/reproduceTheorem.js';
+import { outcomeOfStatuses } from '../../api/survey/survey.js';
 import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
 import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { explainReproduction, formatSlope } from '../../output/format/reproduction.js';
@@ -22,7 +23,7 @@ import { loadedTheorem, loadWorkspace, select, theoremOf, type Workspace } from 
 import { showProgress } from '../progress.js';
 import { fingerprintOf, ResultFolder } from '../results.js';
 import { stderr, stdout } from '../streams.js';
-import { EXIT, UsageError } from '../usage.js';
+import { EXIT_BY_OUTCOME, UsageError } from '../usage.js';
 
 interface Options
   extends Pick<ExperimentOptions, 'experiment' | 'seed' | 'runs' | 'model' | 'set'>,
@@ -81,13 +82,13 @@ const namesOf = (workspace: Workspace, id: string) => listExperiments(theoremOf(
 
 /** Prints the results of experiments, and returns their exit status. */
 export function reproduceReport(results: readonly Reproduction[], { json }: { readonly json?: boolean }): number {
-  stdout().write(json ? results.map((result) => `${JSON.stringify(result)}\n`).join('') : `${report(results)}\n`);
+  const line = (result: Reproduction) => `${JSON.stringify({ ...result, passed: !hasFailed(result) })}\n`;
+  stdout().write(json ? results.map(line).join('') : `${report(results)}\n`);
   return statusOf(results);
 }
 
 function statusOf(results: readonly Reproduction[]): number {
-  if (results.some(isRefuted)) return EXIT.failed;
-  return results.some(hasFailed) ? EXIT.inconclusive : EXIT.passed;
+  return EXIT_BY_OUTCOME[outcomeOfStatuses(results.map(({ status }) => status))];
 }
 
 /** `--data` names a file if that exists or a loss is described, and otherwise a built-in data set. */
@@ -96,8 +97,7 @@ function chooseData(flags: Options): ExperimentOptions['data'] {
   return hasLoss || (flags.data !== undefined && existsSync(flags.data)) ? dataProblem(flags) : flags.data;
 }
 
-const isRefuted = ({ status }: Reproduction): boolean => ['bound exceeded', 'violated', 'slower'].includes(status);
-const hasFailed = (result: Reproduction): boolean => isRefuted(result) || result.status === 'inconclusive';
+const hasFailed = ({ status }: Reproduction): boolean => outcomeOfStatuses([status]) !== 'holds';
 
 const reproductionPage = (results: readonly Reproduction[]): string =>
   figurePage(results.length === 1 ? results[0].title : 'Reproduced rates', (theme) =>

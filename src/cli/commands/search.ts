@@ -19,7 +19,7 @@ import { fingerprintOf, ResultFolder, unfinished } from '../results.js';
 import { errorText, type SerializedError } from '../serializeError.js';
 import { stderr, stdout } from '../streams.js';
 import { printIncomplete, runTasks } from '../taskRunner.js';
-import { EXIT, isCodeFile, UsageError } from '../usage.js';
+import { EXIT, EXIT_BY_OUTCOME, isCodeFile, UsageError } from '../usage.js';
 
 export interface SearchPlanOptions {
   readonly seed: number;
@@ -169,20 +169,24 @@ export function searchReport(
   const { id = '', statement = '', counterexample } = largest ?? {};
   // A search that has evaluated nothing is no evidence.
   const isEmpty = largest?.verdict === 'holds' && !largest.best;
+  const verdict = isEmpty ? 'inconclusive' : (largest?.verdict ?? 'holds');
   const output: SearchOutput = {
     ...largest,
-    ...(isEmpty && { verdict: 'inconclusive' }),
+    ...(isEmpty && { verdict }),
+    passed: verdict === 'holds',
     ...(counterexample && { counterexample: save(counterexample, { id, statement }) }),
     evaluations,
     rounds: rounds.length,
     seed,
   };
   stdout().write(`${json ? JSON.stringify(output) : searchText(output, presentation(workspace, id).name)}\n`);
-  return { violated: EXIT.failed, inconclusive: EXIT.inconclusive, holds: EXIT.passed }[output.verdict ?? 'holds'];
+  return EXIT_BY_OUTCOME[verdict];
 }
 
 /** The largest ratio of all rounds, with the round that found it. */
 export interface SearchOutput extends Partial<Exploration> {
+  /** Whether the command would exit with 0 for this result. */
+  readonly passed: boolean;
   readonly evaluations: number;
   readonly rounds: number;
   readonly seed: number;

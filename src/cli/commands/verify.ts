@@ -16,7 +16,7 @@ export async function verify([path, ...theorems]: string[], { json }: { json?: b
   const result = verifyFile(content, { library, path });
   stdout().write(`${json ? JSON.stringify(result) : explainVerification(result, { name: path, highlight: bold })}\n`);
   if (result.status !== 'verified') return EXIT.failed;
-  return result.matchesTheorem ? EXIT.passed : EXIT.inconclusive;
+  return result.passed ? EXIT.passed : EXIT.inconclusive;
 }
 
 function readFile(path: string): string {

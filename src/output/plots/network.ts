@@ -1,4 +1,4 @@
-/** Draws the non-convex bounds on the tanh network, with a row for each method. */
+/** Draws bounds on the squared gradient norm next to the measured values, with a row for each method. */
 
 import type { Figure, Trace } from './figure.js';
 import { axis, frame, themeOf } from './theme.js';
@@ -12,18 +12,17 @@ export interface NetworkRow {
   readonly bound: number;
 }
 
+export interface NetworkTable {
+  readonly title: string;
+  /** The lines below the title. */
+  readonly notes: readonly string[];
+  readonly rows: readonly NetworkRow[];
+}
+
 /** Smaller ratios are drawn here, since a line search can reach the rounding errors. */
 const FLOOR = 1e-6;
 
-const NOTES = [
-  'Two data sets, three initial points each. 2,000 iterations, or 50 for conjugate gradient, BFGS and L-BFGS.',
-  'A bound to the right of the dashed line promises no progress. AdaGrad, RMSProp and Adam have their published bounds.',
-  'The bound of conjugate gradient assumes that each line search has a solution, which is not certified.',
-  'Not run, for lack of an assumption: cubic Newton (a Lipschitz constant of the Hessian), natural gradient',
-  '(the squared loss and a Jacobian of full row rank), Barzilai-Borwein (a strongly convex quadratic).',
-];
-
-export function networkFigure(rows: readonly NetworkRow[], theme = themeOf()): Figure {
+export function networkFigure({ title, notes, rows }: NetworkTable, theme = themeOf()): Figure {
   const methods = [...new Set(rows.map(({ method }) => method))];
   const xOf = (row: NetworkRow, side: 'measured' | 'bound'): number => Math.max(FLOOR, row[side] / row.initial);
   // Each case has its own height. Otherwise a value could seem to exceed the bound of another case.
@@ -47,7 +46,7 @@ export function networkFigure(rows: readonly NetworkRow[], theme = themeOf()): F
     y: rows.map(yOf),
     marker: { color, symbol, size: 5 },
   });
-  const heading = { title: 'The non-convex bounds on a network with 4 tanh units', subtitle: NOTES.join('<br>') };
+  const heading = { title, subtitle: notes.join('<br>') };
   const layout = frame(theme, heading, {
     height: 800,
     margin: { l: 72, r: 24, t: 128, b: 60 },

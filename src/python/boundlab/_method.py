@@ -12,7 +12,7 @@ from ._optimizer import Optimizer
 
 @dataclass(frozen=True, repr=False)
 class Method:
-    """A method with values for some of its parameters. Create one with `method`."""
+    """A method with values for some of its parameters. Create one with `method` or `load_method`."""
 
     text: str | Sequence[str] | Optimizer
     values: dict[str, Any] = field(default_factory=dict)
@@ -33,13 +33,12 @@ class Method:
 
 
 def method(text: str | Sequence[str] | Optimizer, /) -> Method:
-    """Select a method for `run` and `reproduce`, which need no theorem.
+    """Define a method for `run` and `reproduce`, which need no theorem.
 
     Parameters
     ----------
     text : str, list of str or Optimizer
-        A name from ``builtins("methods")``, an update rule or its lines, or your own code. Common built-in methods have
-        usual values for their parameters.
+        An update rule or its lines, or your own code.
 
     Raises
     ------
@@ -55,5 +54,12 @@ def method(text: str | Sequence[str] | Optimizer, /) -> Method:
     if callable(text):
         raise DefinitionError("method: wrap Python code with bl.optimizer(...) or bl.torch_optimizer(...).")
     if not isinstance(text, (str, list, tuple, Optimizer)):
-        raise DefinitionError(f"method: expected a name, an update rule or an Optimizer, got {text!r}.")
+        raise DefinitionError(f"method: expected an update rule or an Optimizer, got {text!r}.")
+    if isinstance(text, str) and "=" not in text:
+        raise DefinitionError(f"method: {text!r} is not an update rule. For a built-in method, use load_method.")
     return Method(text)
+
+
+def load_method(name: str, /) -> Method:
+    """Load a method that ``builtins("methods")`` lists. Common ones have usual values for their parameters."""
+    return Method(name)

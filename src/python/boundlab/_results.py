@@ -66,7 +66,7 @@ def display_math(lines: list[str]) -> str:
 
 
 @dataclass(frozen=True, eq=False, repr=False)
-class Verdict(Report[Subject], _generated.Verdict):
+class Verdict(Report[Subject], _generated.CheckResult):
     """The result of `Theorem.check`. It is true if the theorem passed. `to_pandas()` has one row for each claim.
 
     Attributes
@@ -74,14 +74,12 @@ class Verdict(Report[Subject], _generated.Verdict):
     verdict : {"holds", "violated", "inconclusive"}
         "holds" means that no counterexample was found. This is evidence, not a proof.
     passed : bool
-        Whether every claim holds, every declared mutant was refuted, and every given proof checks.
+        Whether every claim holds, every known false claim and mutant was refuted, and every given proof checks.
     counterexample : Counterexample or None
         The test case, with the fields `at`, `measured`, `bound` and `description`.
     claims : list
         The verdict and the largest measured/bound (`tightness`) of each claim.
     """
-
-    passed: bool
 
     def __bool__(self) -> bool:
         return self.passed
@@ -103,7 +101,7 @@ class Verdict(Report[Subject], _generated.Verdict):
 
 
 @dataclass(frozen=True, eq=False, repr=False)
-class Replay(Report[Subject], _generated.Replay):
+class Replay(Report[Subject], _generated.ReplayResult):
     """The result of `Theorem.replay`. `to_pandas()` has both sides of the claim in each arithmetic.
 
     Attributes
@@ -282,6 +280,8 @@ class Results(Tabular):
 
     Attributes
     ----------
+    passed : bool
+        Whether no curve of a method is refuted or undecided.
     rows : Table
         The columns are curve, theorem, role, variable, x, measure, value, low, high, bound, problem, noise, runs, seed,
         the costs iterations, gradients, passes and rounds, and one for each parameter. `to_pandas()` and
@@ -302,6 +302,7 @@ class Results(Tabular):
         self.raw: dict[str, Any] = response["data"]
         iterates = self.raw.pop("iterates", None)
         self.iterates = iterates and {name: to_array(runs) for name, runs in iterates.items()}
+        self.passed: bool = self.raw["passed"]
         self.rows = Table(self.raw["rows"])
         self.curves = [_generated.CurveSummary._decode(curve) for curve in self.raw["curves"]]
         self.setting: list[str] = self.raw["setting"]

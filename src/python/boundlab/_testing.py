@@ -50,7 +50,7 @@ def assert_holds(
     __tracebackhide__ = True
     subject = as_theorem(theorem)
     verdict = subject.check(seed=seed, level=level, quick=quick, budget=budget)
-    if not verdict:
+    if not verdict.passed or verdict.verdict != "holds":
         replay = f"\n\nReplay: {subject._replay_source(verdict.counterexample)}" if verdict.counterexample else ""
         raise AssertionError(verdict.text + replay)
     if strict and not verdict.mutants:

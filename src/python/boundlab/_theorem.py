@@ -29,7 +29,7 @@ _REPLAYED_FIELDS = ("claim", "instance", "params", "at", "run", "seed", "level",
 
 
 class Theorem:
-    """Assumptions, a method, and claims about its iterates. Create one with `theorem`.
+    """Assumptions, a method, and claims about its iterates. Create one with `theorem` or `load_theorem`.
 
     Methods with a `claim` argument take the index of a claim, from 0. Other keyword arguments are values of symbols.
 
@@ -77,7 +77,7 @@ class Theorem:
 
         Examples
         --------
-        >>> bl.theorem("sgd/nonconvex-fixed-step").at(eta=[0.01, "1/L"])
+        >>> bl.load_theorem("sgd/nonconvex-fixed-step").at(eta=[0.01, "1/L"])
         <sgd/nonconvex-fixed-step at eta = [0.01, '1/L']>
         """
         return TheoremAt(self, self._call("at", values=values)["data"])
@@ -93,7 +93,7 @@ class Theorem:
         Examples
         --------
         >>> step = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr="eta")
-        >>> mine = bl.theorem("sgd/nonconvex-fixed-step").with_method(step)
+        >>> mine = bl.load_theorem("sgd/nonconvex-fixed-step").with_method(step)
         """
         if isinstance(self._definition, str):
             return theorem(original=self._definition, method=method)
@@ -110,7 +110,7 @@ class Theorem:
 
         Examples
         --------
-        >>> weaker = bl.theorem("gd/pl-linear").with_claim("gap <= Delta")
+        >>> weaker = bl.load_theorem("gd/pl-linear").with_claim("gap <= Delta")
         """
         if isinstance(self._definition, str):
             return Theorem({"original": self._definition, "claim": claim})
@@ -134,12 +134,12 @@ class Theorem:
 
         Examples
         --------
-        >>> bl.theorem("gd/pl-linear").check().verdict
+        >>> bl.load_theorem("gd/pl-linear").check().verdict
         'holds'
         """
         __tracebackhide__ = True
         response = self._call("check", seed=seed, level=level, quick=quick, budget=budget)
-        return Verdict._from_response(self, response, passed=response["passed"])
+        return Verdict._from_response(self, response)
 
     def replay(self, counterexample: _generated.Counterexample | Mapping[str, Any]) -> Replay[Theorem]:
         """Recompute a counterexample, with 60 digits if possible.
@@ -186,7 +186,7 @@ class Theorem:
 
         Examples
         --------
-        >>> round(bl.theorem("gd/convex-last-iterate-exact").worst_case(steps=5, h=1).value, 5)
+        >>> round(bl.load_theorem("gd/convex-last-iterate-exact").worst_case(steps=5, h=1).value, 5)
         0.04545
 
         References
@@ -234,7 +234,7 @@ class Theorem:
 
         Examples
         --------
-        >>> bl.theorem("gd/convex-last-iterate-exact").prove().status
+        >>> bl.load_theorem("gd/convex-last-iterate-exact").prove().status
         'proved'
         """
         response = self._call("prove", claimIndex=claim, latex=latex, lean=lean, standalone=lean)
@@ -263,7 +263,7 @@ class Theorem:
 
         Examples
         --------
-        >>> bl.theorem("gd/convex-last-iterate-exact").bound(L=1, D=1, h=1, k=[0, 2])
+        >>> bl.load_theorem("gd/convex-last-iterate-exact").bound(L=1, D=1, h=1, k=[0, 2])
         array([0.5, 0.1])
         """
         import numpy
@@ -406,8 +406,6 @@ class TheoremAt:
 
 
 def theorem(
-    id: TheoremId | str | None = None,
-    /,
     *,
     assumes: str | Sequence[str] | None = None,
     method: str | Sequence[str] | Optimizer | None = None,
@@ -415,12 +413,10 @@ def theorem(
     claim: str | None = None,
     **fields: Any,
 ) -> Theorem:
-    """Load a theorem from the handbook, or define your own. Formulas are plain text or LaTeX.
+    """Define a theorem. Formulas are plain text or LaTeX.
 
     Parameters
     ----------
-    id : str, optional
-        A handbook id such as "gd/pl-linear". `search` finds ids.
     assumes : list of str
         Such as ``["convex", "smooth(L)", "minimizer"]``. ``builtins("assumptions")`` lists the names.
     method : str, list of str or Optimizer
@@ -436,7 +432,7 @@ def theorem(
     Raises
     ------
     DefinitionError
-        If the id is unknown, or a field is invalid.
+        If a field is invalid.
 
     Examples
     --------
@@ -452,24 +448,31 @@ def theorem(
         "parameters": parameters,
     }
     given = {name: value for name, value in {**named, "claim": claim, **fields}.items() if value is not None}
-    if id is None:
-        definition = {
-            _camel_case(name): value if isinstance(value, Optimizer) else copy.deepcopy(value)
-            for name, value in given.items()
-        }
-        if callable(definition.get("method")):
-            raise DefinitionError("method: wrap Python code with bl.optimizer(...) or bl.torch_optimizer(...).")
-        return Theorem(definition)
+    definition = {
+        _camel_case(name): value if isinstance(value, Optimizer) else copy.deepcopy(value)
+        for name, value in given.items()
+    }
+    if callable(definition.get("method")):
+        raise DefinitionError("method: wrap Python code with bl.optimizer(...) or bl.torch_optimizer(...).")
+    return Theorem(definition)
+
+
+def load_theorem(id: TheoremId | str, /) -> Theorem:
+    """Load a theorem from the handbook, by an id such as "gd/pl-linear". `search` finds ids.
+
+    Raises
+    ------
+    DefinitionError
+        If the id is unknown.
+    """
     _reject_functions("theorem", id)
-    if given or not isinstance(id, str):
-        raise DefinitionError(
-            "theorem: give either a handbook id, or keyword arguments such as method=... and claim=...."
-        )
+    if not isinstance(id, str):
+        raise DefinitionError(f'load_theorem: expected an id such as "gd/pl-linear", got {id!r}.')
     return Theorem(id)
 
 
 def as_theorem(subject: Theorem | str) -> Theorem:
-    return subject if isinstance(subject, Theorem) else theorem(subject)
+    return subject if isinstance(subject, Theorem) else load_theorem(subject)
 
 
 BOUND_FUNCTION_EXAMPLE = (

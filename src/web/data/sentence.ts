@@ -3,11 +3,12 @@
  * the sentence records in `drops` which hypothesis it states, so that the page can link the piece to its ablation.
  */
 
-import { toLatex } from '../../api/formulas.js';
+import { parseFormula } from '../../language/check/formula.js';
 import { unfold } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { conjuncts, isApply, isLiteral } from '../../language/ir/traverse.js';
 import { formulaText } from '../../language/print/formula.js';
+import { latexOf } from '../../language/print/latex.js';
 import { latexOfSyntax } from '../../language/print/latexOfSyntax.js';
 import { parseExpression } from '../../language/syntax/parser.js';
 import type { Claim } from '../../model/definitions/claim.js';
@@ -21,6 +22,8 @@ import { type Library, lookUpAssumption, rules } from '../../model/simulation/re
 import { type AssumptionPhrase, PHRASES, type PhraseTarget } from './assumptionPhrases.js';
 import { methodTextOf } from './methodText.js';
 import { prose } from './prose.js';
+
+const toLatex = (formula: string): string => latexOf(parseFormula(formula));
 
 /** A piece of the sentence before a formula, as LaTeX text. */
 export interface SentencePart {

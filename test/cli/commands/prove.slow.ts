@@ -1,4 +1,4 @@
-/** Tests the exit status of `prove`, the proof files of `prove --out`, their verification, and `prove --best-rate`. */
+/** Tests the exit status of `prove`, the proof files of `prove --certify`, their verification, and `prove --best-rate`. */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -26,10 +26,10 @@ describe('boundlab prove', () => {
   });
 });
 
-describe('boundlab prove --out', () => {
+describe('boundlab prove --certify', () => {
   it('writes a proof that `verify` accepts, and rejects after any change', async () => {
     const folder = emptyFolder();
-    expect((await boundlab(['prove', GD, '--out', 'proof.json'], folder)).status).toBe(0);
+    expect((await boundlab(['prove', GD, '--certify', 'proof.json'], folder)).status).toBe(0);
     const checked = await boundlab(['verify', 'proof.json'], folder);
     expect(checked).toMatchObject({ status: 0, stderr: '' });
     expect(checked.stdout).toMatch(/^VERIFIED .*\n {2}gap <= .*for every k >= 0, .*the proof matches gd\/convex-last/s);

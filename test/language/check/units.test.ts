@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { unitsOf } from '../../../src/api/formulas.js';
+import { parseFormula } from '../../../src/language/check/formula.js';
+import { unitsOf as unitsOfTree } from '../../../src/language/check/units.js';
+
+const unitsOf = (text: string, symbols: Record<string, string>) => unitsOfTree(parseFormula(text), symbols);
 
 describe('unitsOf', () => {
   const symbols = { L: 'F/X^2', D: 'X', eta: 'X^2/F', k: '1', mu: 'F/X^2', G: 'F/X' };

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
-import { toLatex } from '../../../src/api/formulas.js';
 import { parseFormula } from '../../../src/language/check/formula.js';
 import { latexOf } from '../../../src/language/print/latex.js';
 import { displayedClaim } from '../../../src/web/data/displayedClaim.js';
 import { aboutData, aboutRun } from '../evaluate.js';
+import { toLatex } from '../toLatex.js';
 
 describe('latexOf', () => {
   it.each([

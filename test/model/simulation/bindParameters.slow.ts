@@ -1,11 +1,12 @@
 /** Tests that every use case treats the definition of a parameter as a hypothesis. */
 
 import { describe, expect, it } from 'vitest';
+import { bestRate } from '../../../src/api/bestRate.js';
 import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { InstanceError, UnsupportedError } from '../../../src/common/errors.js';
 import { readClaim } from '../../../src/engines/pep/query/readClaim.js';
 import { completed } from '../../../src/engines/pep/query/symbols.js';
-import { ask, bestRate, bound, replay, worstCase } from '../../../src/index.js';
+import { ask, bound, replay, worstCase } from '../../../src/index.js';
 import { evaluate } from '../../../src/language/ir/formula.js';
 import type { Expr } from '../../../src/language/ir/nodes.js';
 import { checkRule, ruleOf } from '../../../src/model/definitions/parameterRules.js';

@@ -6,15 +6,9 @@ import { check } from '../../../src/api/check.js';
 import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { tabulate } from '../../../src/engines/reproduce/resultTable.js';
 import { Problem, run } from '../../../src/index.js';
-import {
-  type Figure,
-  resultsFigure,
-  type Trace,
-  themeOf,
-  toSvg,
-  verdictFigure,
-  worstCaseFigure,
-} from '../../../src/output/plots/index.js';
+import type { Trace } from '../../../src/output/plots/figure.js';
+import { themeOf } from '../../../src/output/plots/theme.js';
+import { type Figure, resultsFigure, toSvg, verdictFigure, worstCaseFigure } from '../../../src/plots.js';
 
 const number = fc.oneof(
   fc.double({ min: 1e-12, max: 1e12, noNaN: true }),

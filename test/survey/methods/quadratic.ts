@@ -1,6 +1,7 @@
 /** The definitions of the methods that need a quadratic, by closed forms instead of recursions. */
-import { addScaled, apply, applyTransposed, dot, pseudoInverse } from '../../../src/math.js';
+import { addScaled, apply, applyTransposed, dot } from '../../../src/math.js';
 import * as methods from '../../../src/methods.js';
+import { pseudoInverse } from '../../support/pseudoInverse.js';
 import { byCoordinate, minus, type Point, START } from './problem.js';
 import { onProblem, pseudocode, write } from './pseudocode.js';
 

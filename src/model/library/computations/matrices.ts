@@ -1,8 +1,7 @@
 /** Linear algebra in float64 for custom computations. */
 
 import { EigenvalueDecomposition, inverse as inverted, LuDecomposition, Matrix } from 'ml-matrix';
-import { plainDecomposition } from '../../../numerics/spaces/singularValues.js';
-import { dot, product, type RealVector, type Rows, tabulate, transpose } from './vectors.js';
+import { dot, type RealVector, type Rows, tabulate } from './vectors.js';
 
 const toMatrix = (A: Rows): Matrix => new Matrix(A as number[][]);
 
@@ -76,20 +75,6 @@ export function solve(A: Rows, b: RealVector): number[] {
  * inverse([[4]]); // [[0.25]]
  */
 export const inverse = (A: Rows): number[][] => inverted(toMatrix(A)).to2DArray();
-
-/**
- * Computes the Moore-Penrose inverse of an m by n matrix, which is n by m.
- *
- * @example
- * pseudoInverse([[1, 1]]); // [[0.5], [0.5]]
- */
-export function pseudoInverse(A: Rows): number[][] {
-  const { U, values, V } = plainDecomposition(A);
-  return product(
-    V.map((row) => row.map((v, j) => (values[j] > 0 ? v / values[j] : 0))),
-    transpose(U),
-  );
-}
 
 /**
  * Computes the eigenvalues of a symmetric matrix in ascending order, each with a unit eigenvector.

@@ -103,7 +103,7 @@ export interface Examples {
  * @example
  * lossGradients([[[1]]], activations.linear, { rows: [[2]], targets: [1] }); // [[2]]
  */
-export function lossGradients(
+function lossGradients(
   weights: readonly Rows[],
   activation: RealActivation | readonly RealActivation[],
   { rows, targets }: Examples,

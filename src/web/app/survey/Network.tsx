@@ -1,11 +1,11 @@
 /** The stored figure of the non-convex bounds on a network. */
 
-import { type NetworkRow, networkFigure } from '../../../output/plots/network.js';
+import { type NetworkTable, networkFigure } from '../../../output/plots/network.js';
 import { toSvg } from '../../../output/plots/svg.js';
 import { THEME } from '../figure/Curves.js';
 
-export function Network({ rows }: { readonly rows: readonly NetworkRow[] }) {
-  const svg = toSvg(networkFigure(rows, THEME));
+export function Network({ table }: { readonly table: NetworkTable }) {
+  const svg = toSvg(networkFigure(table, THEME));
   return (
     <section class="network" aria-labelledby="network">
       <h2 id="network">What the bounds promise on a network</h2>

@@ -7,7 +7,6 @@ import {
   inverse,
   norm,
   plusRows,
-  pseudoInverse,
 } from '../../../../src/model/library/computations/matrices.js';
 import { normalMean } from '../../../../src/model/library/computations/normalMean.js';
 import {
@@ -20,18 +19,6 @@ import { addScaled, product, sum, transpose } from '../../../../src/model/librar
 const entry = fc.integer({ min: -4, max: 4 });
 const matrix = (rows: number, columns: number) =>
   fc.array(fc.array(entry, { minLength: columns, maxLength: columns }), { minLength: rows, maxLength: rows });
-
-describe('pseudoInverse', () => {
-  it('returns the least-norm solution', () => {
-    fc.assert(
-      fc.property(matrix(2, 4), fc.array(entry, { minLength: 4, maxLength: 4 }), (A, x) => {
-        const shortest = apply(pseudoInverse(A), apply(A, x));
-        expect(norm(addScaled(apply(A, shortest), -1, apply(A, x)))).toBeLessThan(1e-6);
-        expect(norm(shortest)).toBeLessThanOrEqual(norm(x) + 1e-6);
-      }),
-    );
-  });
-});
 
 describe('eigenvectors', () => {
   it('satisfy Av = lambda v, in ascending order of lambda', () => {

@@ -9,6 +9,7 @@ import { type CaseInput, on } from '../../../../src/model/definitions/caseSpec.j
 import { barzilaiBorwein } from '../../../../src/model/library/methods/gradientSteps.js';
 import { conjugateGradient } from '../../../../src/model/library/methods/momentum.js';
 import { saga, svrg } from '../../../../src/model/library/methods/varianceReduction.js';
+import { pseudoInverse } from '../../../support/pseudoInverse.js';
 import { number, run } from './run.js';
 
 const { addScaled, apply, applyTransposed, dot, mean, norm, product, rows, transpose } = math;
@@ -102,7 +103,7 @@ describe('natural gradient descent', () => {
     for (const loss of leftSides('second-order/natural-gradient-overparametrized', 'general', on(model))) {
       const jacobian = A.map((row, i) => addScaled(row, c * dot(B[i], w), B[i]));
       const fisher = product(transpose(jacobian), jacobian);
-      w = addScaled(w, -eta, apply(math.pseudoInverse(fisher), applyTransposed(jacobian, residual(w))));
+      w = addScaled(w, -eta, apply(pseudoInverse(fisher), applyTransposed(jacobian, residual(w))));
       expect(loss).toBeCloseTo(norm(residual(w)) ** 2, 9);
     }
   });
