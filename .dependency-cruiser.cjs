@@ -63,6 +63,31 @@ const TEXT_READERS = [
 const CERTIFICATE_CHECKER =
   '^src/(numerics/exact/(integer|rational|ldl)|numerics/sdp/exact/exactProgram|engines/pep/certificate/(verify|certificate|sameProgram))[.]ts$';
 
+/** The folders that src/README.md calls optional. */
+const OPTIONAL = [
+  'engines/pep',
+  'numerics/sdp',
+  'engines/proofs',
+  'engines/inference',
+  'web',
+  'cli/cluster',
+  'cli/serve',
+];
+
+/** The use cases and commands that exist to offer an optional folder. */
+const OPTIONAL_FEATURES = [
+  'api/(ask|bestRate|prove|verify|worstCase|node/lean)',
+  'output/format/answer',
+  'cli/(page|commands/(report|serve|submit))',
+];
+
+/** The only other files that run code of an optional folder. Do not extend this list. */
+const ENTRANCES = [
+  'engines/check/(deterministicStages|proofStage|stages|worstCaseClaims)',
+  'api/(check|show|catalog/listEntry|solvers/testProblems)',
+  'cli/figurePage',
+];
+
 module.exports = {
   forbidden: [
     ...LAYERS.map((layer) => layerOrder(after(layer), { path: folders([layer]) })),
@@ -190,6 +215,15 @@ module.exports = {
           '^src/(cli|api/node)/|^src/integrations/image[.]ts$|^src/engines/external/(process|program|thread|syncProcess)[.]ts$|^src/(vitest|notebook)[.]ts$',
       },
       { dependencyTypes: ['core'] },
+    ),
+    forbid(
+      'optional-folders',
+      'Tests and rates reach worst cases, proofs, inference, the page and the servers only through a few files.',
+      {
+        path: '^src/',
+        pathNot: [folders(OPTIONAL), oneOf([...OPTIONAL_FEATURES, ...ENTRANCES].map((file) => `${file}[.]ts`))],
+      },
+      { path: folders(OPTIONAL), dependencyTypesNot: ['type-only'] },
     ),
     forbid('no-cycles', 'Imports form no cycle.', {}, { circular: true }),
     forbid('no-missing-modules', 'Every import resolves.', {}, { couldNotResolve: true }),

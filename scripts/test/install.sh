@@ -24,4 +24,4 @@ done
 rm -rf "$clone"
 ls node_modules/boundlab/dist/types/src/index.d.ts
 npx --offline boundlab worst-case gd/pl-linear --steps 1
-env/bin/python -c 'import boundlab; print(boundlab.theorem("gd/pl-linear").worst_case(steps=1).value)'
+env/bin/python -c 'import boundlab; print(boundlab.load_theorem("gd/pl-linear").worst_case(steps=1).value)'

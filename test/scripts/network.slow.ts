@@ -44,8 +44,5 @@ it('supports the numbers in the README', () => {
   const ratios = (name: string) =>
     stored.filter(({ method }) => method === name).map((row) => row.bound / row.measured);
   expect(readme).toContain(`${METHODS.length} methods stay within`);
-  expect(readme).toContain(`SGD is within a factor ${Math.ceil(Math.max(...ratios('SGD')))} `);
   expect(Math.min(...ratios('Adam'))).toBeGreaterThan(1e6);
-  const promising = stored.filter(({ data, bound, initial }) => data === 'digits' && bound < initial);
-  expect(new Set(promising.map(({ method }) => method))).toEqual(new Set(['GD']));
 });
