@@ -59,16 +59,6 @@ function diagonalBlocks(matrix: Rows): Rows[] {
   return blocks;
 }
 
-/**
- * Computes the largest modulus of an eigenvalue of a square matrix.
- *
- * @example
- * spectralRadius([[0, -2], [2, 0]]); // 2
- */
-export function spectralRadius(matrix: Rows): number {
-  return eigenvalueModuli(matrix).at(-1)!;
-}
-
 /** Bounds the rounding error of an eigenvalue of a symmetric matrix, relative to the norm of the matrix. */
 const relativeRounding = (order: number): number => 16 * order * Number.EPSILON;
 
@@ -100,11 +90,8 @@ export interface SlowestMode {
  * rank of `matrix - I` decides how many eigenvalues are 1, so a slow mode such as 1 - 1e-12 still counts.
  *
  * @example
- * subdominantRadius([[1, 0], [0, 0.5]]); // 0.5
+ * slowestMode([[1, 0], [0, 0.5]]).rate; // 0.5
  */
-export const subdominantRadius = (matrix: Rows): number => slowestMode(matrix).rate;
-
-/** Computes {@link subdominantRadius} together with its accuracy. */
 export function slowestMode(matrix: Rows): SlowestMode {
   const blocks = diagonalBlocks(matrix).map(balance);
   const rates = blocks.map(radiusWithoutFixedPoints);

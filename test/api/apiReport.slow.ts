@@ -1,7 +1,13 @@
-/** Compares the public API with the committed report, so that every change to it shows in review, and requires its docstrings. */
+/** Compares the promised API with the committed report, so that a change shows in review, and tests all docstrings. */
 import ts from 'typescript';
 import { expect, it } from 'vitest';
-import { checker, ENTRY_POINTS, type Export, examplesOf } from './publicApi.js';
+import { formulasIn, read } from '../docs/pages.js';
+import { checker, ENTRY_POINTS, type Export, examplesOf, isExperimental, isPromised, PROMISED_VALUES } from './publicApi.js';
+
+const IN_PROMISE = new Set(formulasIn(read('docs/reference/promise.md')));
+
+/** Of these types, only the members that the promise names are promised. */
+const PROMISED_IN_PART = /(Options|Result|Results|Output|Summary|Theorem|Matchers|Counterexample)$/;
 
 /** These entry points export many values of one type, so the report lists only their names. */
 const CATALOGUES = ['boundlab/methods', 'boundlab/scenarios'];
@@ -18,22 +24,46 @@ function describeExport({ name, symbol }: Export): string[] {
   if (symbol.flags & ts.SymbolFlags.Value) return [`${name}: ${format(checker.getTypeOfSymbol(symbol))}`];
   const type = checker.getDeclaredTypeOfSymbol(symbol);
   if (type.isUnion()) return [`type ${name} = ${type.types.map(format).sort().join(' | ')}`];
-  const properties = type.flags & ts.TypeFlags.Object ? checker.getPropertiesOfType(type) : [];
+  const properties = (type.flags & ts.TypeFlags.Object ? checker.getPropertiesOfType(type) : []).filter(
+    (property) => !isExperimental(property) && (!PROMISED_IN_PART.test(name) || IN_PROMISE.has(property.name)),
+  );
   const describeProperty = (property: ts.Symbol): string =>
     `  ${property.name.replace(/@\d+$/, '')}: ${format(checker.getTypeOfSymbol(property))}`;
   return [`type ${name}`, ...properties.map(describeProperty)];
 }
 
 it('has the API of the committed report (`npm run update -- reference` updates it)', async () => {
-  const sections = ENTRY_POINTS.map(({ name, exports }) => {
-    const lines = CATALOGUES.includes(name)
-      ? exports.map((exported) => exported.name)
-      : exports.flatMap(describeExport);
-    return `# ${name}\n\n${lines.join('\n')}\n`;
+  const sections = ENTRY_POINTS.flatMap(({ name, exports }) => {
+    const promised = exports.filter(({ symbol }) => !isExperimental(symbol));
+    const lines = CATALOGUES.includes(name) ? promised.map((exported) => exported.name) : promised.flatMap(describeExport);
+    return lines.length > 0 ? `# ${name}\n\n${lines.join('\n')}\n` : [];
   });
   // A new theorem or assumption does not change the API.
   const report = sections.join('\n').replace(/"[^"]+"(?: \| "[^"]+"){50,}/g, '(built-in names)');
   await expect(report).toMatchFileSnapshot('api-report.txt');
+});
+
+it.each(ENTRY_POINTS)('marks each value of $name as @experimental, unless it is promised', ({ name: entry, exports }) => {
+  const values = exports.filter(({ symbol }) => symbol.flags & ts.SymbolFlags.Value);
+  const unmarked = values.filter(({ symbol }) => !isExperimental(symbol)).map(({ name }) => name);
+  const listed = PROMISED_VALUES.filter(([other]) => other === entry).map(([, name]) => name);
+  expect(unmarked.filter((name) => !isPromised(entry, name))).toEqual([]);
+  expect(unmarked).toEqual(expect.arrayContaining(listed));
+});
+
+it('marks each field of a theorem as @experimental, unless it is promised', () => {
+  const [{ exports }] = ENTRY_POINTS;
+  const spec = checker.getDeclaredTypeOfSymbol(exports.find(({ name }) => name === 'UserSpec')!.symbol);
+  const [sentence] = /(?<=A theorem has the \[fields).*?\.\n/s.exec(read('docs/reference/promise.md'))!;
+  const unmarked = checker.getPropertiesOfType(spec).filter((field) => !isExperimental(field) && field.name !== 'boundCode');
+  // The type of `assumes` depends on the call, since it names the constants of a bound function.
+  expect(['assumes', ...unmarked.map(({ name }) => name)].sort()).toEqual(formulasIn(sentence).sort());
+});
+
+it('gives a name one meaning in all entry points', () => {
+  const all = ENTRY_POINTS.flatMap(({ exports }) => exports);
+  const ambiguous = all.filter(({ name, symbol }) => all.some((other) => other.name === name && other.symbol !== symbol));
+  expect(ambiguous.map(({ name }) => name)).toEqual([]);
 });
 
 it.each(ENTRY_POINTS)('has a docstring for every export of $name', ({ exports }) => {

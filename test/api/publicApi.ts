@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
+import { formulasIn, tableRows } from '../docs/pages.js';
 
 export const pathOf = (name: string): string => fileURLToPath(new URL(`../../${name}`, import.meta.url));
 
@@ -45,6 +46,17 @@ export const ENTRY_POINTS = files.map(({ name, file }) => ({
       }),
     ),
 }));
+
+/** The values that the promise of 1.0 lists, each as [entry point, name]. */
+export const PROMISED_VALUES = tableRows('docs/reference/promise.md')('Entry point').flatMap(([entry, names]) =>
+  formulasIn(names).map((name) => [formulasIn(entry)[0], name] as const),
+);
+
+export const isPromised = (entry: string, name: string): boolean =>
+  entry === 'boundlab/functions' || PROMISED_VALUES.some((value) => value[0] === entry && value[1] === name);
+
+export const isExperimental = (symbol: ts.Symbol): boolean =>
+  symbol.getJsDocTags(checker).some(({ name }) => name === 'experimental');
 
 /** Returns the code of each `@example` in a docstring. */
 export const examplesOf = (symbol: ts.Symbol): string[] =>

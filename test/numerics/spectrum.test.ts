@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { slowestMode, subdominantRadius } from '../../src/numerics/spectrum.js';
+import { slowestMode } from '../../src/numerics/spectrum.js';
 import { expectClose } from '../support/expectClose.js';
 
 const rows = (text: string): number[][] => text.split(';').map((row) => row.trim().split(' ').map(Number));
@@ -14,7 +14,7 @@ describe('settlingRate', () => {
     ['a slow mode beside a 1 that it leads to', rows(`${2 - 2 ** -30} ${2 ** -30 - 1}; 1 0`), 1 - 2 ** -30],
     ['momentum in units of the gradient', rows('0.75 -0.125e-12; 1e12 0.5'), Math.sqrt(0.5)],
   ])('is the second largest modulus of %s', (_, matrix, rate) =>
-    expectClose(subdominantRadius(matrix), rate, { scale: 1 }),
+    expectClose(slowestMode(matrix).rate, rate, { scale: 1 }),
   );
 
   it('reports half the accuracy at a double eigenvalue', () => {

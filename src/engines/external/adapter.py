@@ -1,15 +1,17 @@
 """Runs an optimizer for boundlab: python adapter.py "torch.optim.Adam(params, lr=lr)"
 
-An expression that uses `params` returns a PyTorch optimizer, or a training step: a function that receives `loss` and calls
-loss().backward() any number of times. One that uses `optax` returns an Optax optimizer, and any other a function (x, gradient) -> x.
+An expression that uses `params` returns a PyTorch optimizer, or a training step: a function that receives `loss` and
+calls loss().backward() any number of times. One that uses `optax` returns an Optax optimizer, and any other a function
+(x, gradient) -> x.
 
-Each input line is a JSON request (see RunSegment in program.ts). The answer is one line with the weights after each gradient,
-or {"error": ...}.
+Each input line is a JSON request (see RunSegment in program.ts). The answer is one line with the weights after each
+gradient, or {"error": ...}.
 """
 
 import importlib, importlib.util, inspect, json, re, sys
 
-expression, answers, sys.stdout = sys.argv[1], sys.stdout, sys.stderr  # the optimizer's own output must not mix with the answers
+# The optimizer's own output must not mix with the answers.
+expression, answers, sys.stdout = sys.argv[1], sys.stdout, sys.stderr
 sys.path.insert(0, "")
 modules = {}
 for path in re.findall(r"(?<![\w.])[A-Za-z_]\w*(?:\.\w+)+", expression):
@@ -80,7 +82,9 @@ class Optax:
         import numpy, optax
 
         gradient = [numpy.array(gradient, float)]
-        updates, self.state = self.optimizer.update(gradient, self.state, self.x, value=0.0, grad=gradient, value_fn=lambda x: 0.0)
+        updates, self.state = self.optimizer.update(
+            gradient, self.state, self.x, value=0.0, grad=gradient, value_fn=lambda x: 0.0
+        )
         self.x = optax.apply_updates(self.x, updates)
         return self.x[0].tolist()
 

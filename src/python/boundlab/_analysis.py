@@ -38,7 +38,7 @@ class Analysis(_generated.AnalysisResult, Tabular):
         return [{column: getattr(method, column) for column in columns} for method in self.methods]
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot each run as a solid line and its guarantee as a dashed line, against passes over the data. Return the axes."""
+        """Plot each run, and its guarantee as a dashed line, against passes over the data. Return the axes."""
         ax = _plot.axes(ax)
         for method in self.raw["methods"]:
             per_pass = self.rows if method["stochastic"] else 1

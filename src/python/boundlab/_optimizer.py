@@ -19,7 +19,9 @@ if TYPE_CHECKING:
 
 @dataclass(frozen=True, repr=False)
 class Optimizer:
-    """Python code as a curve of `run`, or as the `method` of a theorem. Create one with `optimizer` or `torch_optimizer`.
+    """Python code as a curve of `run`, or as the `method` of a theorem.
+
+    Create one with `optimizer` or `torch_optimizer`.
 
     It can be checked and run. A worst case or a proof needs the update rule as a formula.
     """
@@ -29,7 +31,7 @@ class Optimizer:
     _start: Callable[[NDArray[float64], dict[str, float]], Run]
 
     def _to_json(self) -> dict[str, Any]:
-        """Describe the optimizer for one request. Only the state of the current run is kept, and none after the request."""
+        """Describe the optimizer for one request. Only the current run keeps its state, until the request ends."""
         run: Run
         settings: dict[str, float] = {}
 
@@ -103,7 +105,9 @@ def optimizer(
 
 
 def torch_optimizer(make: Callable[..., Any], /, **settings: str | float) -> Optimizer:
-    """Use a `torch.optim` optimizer in `run`, or as the method of a theorem. It runs in float64, on one parameter tensor.
+    """Use a `torch.optim` optimizer in `run`, or as the method of a theorem.
+
+    It runs in float64, on one parameter tensor.
 
     Parameters
     ----------

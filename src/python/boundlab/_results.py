@@ -127,7 +127,8 @@ class WorstCase(Report[Subject], _generated.WorstCaseOutput):
     Attributes
     ----------
     value : float
-        The largest value of the claim's left side over the function class. It is numerical, between `lower` and `upper`.
+        The largest value of the claim's left side over the function class. It is numerical, between `lower` and
+        `upper`.
     bound : float
         The claimed bound, or NaN if the claim has a `?`.
     symbols : dict
@@ -143,7 +144,7 @@ class WorstCase(Report[Subject], _generated.WorstCaseOutput):
 
     @functools.cached_property
     def problem(self) -> Problem:
-        """A function on which the method attains the worst case, with its initial point. It is constructed on first use."""
+        """A function and an initial point that attain the worst case. They are constructed on first use."""
         data = self.raw if self.worst_function else self.theorem._call("worstCase", **self._request)["data"]
         if not (test_case := data.get("worstFunction", {}).get("trial")):
             reason = data.get("whyNoFunction", "the worst case consists of more than an objective function")
@@ -157,7 +158,7 @@ class WorstCase(Report[Subject], _generated.WorstCaseOutput):
         return [{"k": self.horizon, "worst_case": self.value, **bound, **symbols}]
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the worst case and the bound as points. `worst_case(steps=range(1, 11))` gives a curve. Return the axes."""
+        """Plot the worst case and the bound as points, and return the axes. Several `steps` give a curve."""
         return WorstCases([self]).plot(ax)
 
 
@@ -197,11 +198,13 @@ class Answer(Report[Subject], _generated.AskResult):
     Attributes
     ----------
     result : str or None
-        The claim with the formula, such as "gap <= L*D^2/(4*k + 2)". None if no formula was found; `why` has the reason.
+        The claim with the formula, such as "gap <= L*D^2/(4*k + 2)". None if no formula was found; `why` has the
+        reason.
     status : {"proved", "certified", "fits", "none"}
         Only "proved" holds for every k. "fits" matches the computed values, and "certified" was also verified at one k.
     parts : list
-        If there are several queries, such as a step size and a bound: all answers. The attributes are those of the last.
+        If there are several queries, such as a step size and a bound: all answers. The attributes are those of the
+        last.
     """
 
     parts: list[_generated.AskResult]
@@ -210,7 +213,7 @@ class Answer(Report[Subject], _generated.AskResult):
         return [{"k": one.k, **one.at, "value": one.value} for one in self.values]
 
     def plot(self, ax: Axes | None = None) -> Axes:
-        """Plot the computed values of `?` against k, with one line for each setting of the other symbols. Return the axes."""
+        """Plot the values of `?` against k, with a line for each setting of the other symbols. Return the axes."""
         ax = _plot.axes(ax)
         settings: dict[str, list[tuple[float, float]]] = {}
         for one in self.values:
@@ -225,7 +228,9 @@ class Answer(Report[Subject], _generated.AskResult):
 
 @dataclass(frozen=True, eq=False, repr=False)
 class Proof(Report[Subject], _generated.ProveResult):
-    """The result of `Theorem.prove`. It is true if the claim was proved. `to_pandas()` has the coefficients of the proof.
+    """The result of `Theorem.prove`. It is true if the claim was proved.
+
+    `to_pandas()` has the coefficients of the proof.
 
     Attributes
     ----------
@@ -276,7 +281,9 @@ class Figure(dict[str, Any]):
 
 
 class Results(Tabular):
-    """The result of `run` and `reproduce`: one table and one figure. A notebook shows the theorems, the rates and the figure.
+    """The result of `run` and `reproduce`: one table and one figure.
+
+    A notebook shows the theorems, the rates and the figure.
 
     Attributes
     ----------

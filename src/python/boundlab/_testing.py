@@ -64,9 +64,11 @@ def for_all(
 ) -> Callable[[Callable[..., None]], Callable[..., None]]:
     """Run a test on the problems of `Theorem.problems`, which include worst-case functions of the class.
 
-    The test's first argument receives the problem, and an argument named `theorem` receives the theorem. Other arguments
-    are left to pytest. A failing problem is shrunk to few coordinates and round numbers. The exception gets a note with
-    that problem and one line that replays it.
+    Experimental: any version may change it.
+
+    The test's first argument receives the problem, and an argument named `theorem` receives the theorem. Other
+    arguments are left to pytest. A failing problem is shrunk to few coordinates and round numbers. The exception gets a
+    note with that problem and one line that replays it.
 
     Parameters
     ----------

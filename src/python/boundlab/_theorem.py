@@ -144,6 +144,8 @@ class Theorem:
     def replay(self, counterexample: _generated.Counterexample | Mapping[str, Any]) -> Replay[Theorem]:
         """Recompute a counterexample, with 60 digits if possible.
 
+        Experimental: any version may change it.
+
         Parameters
         ----------
         counterexample : Counterexample or dict
@@ -167,7 +169,8 @@ class Theorem:
     ) -> WorstCase[Theorem] | WorstCases[Theorem]:
         """Compute the worst case over the function class by solving a performance estimation problem (PEP).
 
-        The bound may be `?`. The initial condition is ``|x0 - x*| <= D``, or ``f(x0) - f* <= Delta`` if the bound uses that.
+        The bound may be `?`. The initial condition is ``|x0 - x*| <= D``, or ``f(x0) - f* <= Delta`` if the bound uses
+        that.
 
         Parameters
         ----------
@@ -203,6 +206,8 @@ class Theorem:
         self, *, claim: int | None = None, steps: int | None = None, proof: bool = True, **symbols: float | Literal["?"]
     ) -> Answer[Theorem]:
         """Infer the tight formula for each `?`, from the worst cases at several points, and try to prove it.
+
+        Experimental: any version may change it.
 
         Parameters
         ----------
@@ -243,6 +248,8 @@ class Theorem:
     def bound(self, *, claim: int = 0, ignore_assumptions: bool = False, **symbols: ArrayLike) -> NDArray[float64]:
         """Evaluate the right side of a claim, without a run.
 
+        Experimental: any version may change it.
+
         Parameters
         ----------
         claim : int, default 0
@@ -281,6 +288,8 @@ class Theorem:
     ) -> list[Problem]:
         """Return problems that satisfy the hypotheses: worst-case functions, tight examples, and `count` random ones.
 
+        Experimental: any version may change it.
+
         The worst-case functions are those of this theorem's method after 1 to 20 iterations, if it has a PEP.
 
         Parameters
@@ -306,6 +315,8 @@ class Theorem:
         self, problem: Problem, x: ArrayLike, k: int, *, claim: int | None = None, **parameters: float
     ) -> None:
         """Assert that recorded iterates on one problem satisfy the theorem's bound, up to rounding errors.
+
+        Experimental: any version may change it.
 
         To test a solver on many problems, or with noise, use `assert_meets_bound`.
 
@@ -426,8 +437,9 @@ def theorem(
     claim : str
         Such as "gap <= L*D^2/(4*k + 2)". `gap` is f(x_k) - f*, and `D` is |x_0 - x*|. The bound may be `?`.
     **fields
-        Further fields of a theorem file, such as `title`, `where`, `when`, `mutants` and `test_ranges`. `where` can list
-        definitions and conditions, as in ``["eta <= 1/L"]``. Assumptions that the formulas need are inferred and reported.
+        Further fields of a theorem file, such as `title`, `where`, `when`, `mutants` and `test_ranges`. `where` can
+        list definitions and conditions, as in ``["eta <= 1/L"]``. Assumptions that the formulas need are inferred and
+        reported.
 
     Raises
     ------
@@ -506,6 +518,8 @@ def _camel_case(name: str) -> str:
 def search(query: str = "") -> Table:
     """List the theorems of the handbook that match keywords, an author, or a pattern such as "gd/*".
 
+    Experimental: any version may change it.
+
     Examples
     --------
     >>> bl.search("gd/pl-linear")[0]["id"]
@@ -519,7 +533,10 @@ def search(query: str = "") -> Table:
 
 
 def builtins(query: str = "") -> Table:
-    """List built-in names: "assumptions", "methods", "measures", "scenarios", "schedules", or those that match a word."""
+    """List built-in names: "assumptions", "methods", "measures", "scenarios", "schedules", or those that match a word.
+
+    Experimental: any version may change it.
+    """
     return Table(
         {key: row[key] for key in ("kind", "name", "description")} for row in call("builtins", query=query)["data"]
     )

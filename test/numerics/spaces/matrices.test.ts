@@ -5,10 +5,10 @@ import { matrices } from '../../../src/numerics/spaces/matrices.js';
 import type { Field } from '../../../src/numerics/spaces/space.js';
 import {
   eigenvalueModuli,
+  eigenvalueModuli,
   largestEigenvalue,
   realEigenvalues,
   smallestEigenvalue,
-  spectralRadius,
 } from '../../../src/numerics/spectrum.js';
 import { expectClose } from '../../support/expectClose.js';
 
@@ -73,10 +73,10 @@ describe('eigenvalues', () => {
       [1, 2],
     ]).forEach((value, i) => expectClose(value, [1, 3][i], { scale: 3 }));
     expectClose(
-      spectralRadius([
+      eigenvalueModuli([
         [0, -2],
         [2, 0],
-      ]),
+      ])[1],
       2,
       { scale: 2 },
     );
