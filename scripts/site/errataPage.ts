@@ -67,7 +67,7 @@ function erratumSection(erratum: Erratum): string {
   return [
     `### ${source.short}`,
     `**Source.** ${source.text}.`,
-    `**Version.** ${erratum.seen}`,
+    `**Version.** ${erratum.versionRead}`,
     `**Statement.** ${erratum.setting}`,
     codeBlock('text', [erratum.claim, ...conditions]),
     `**Counterexample.** ${erratum.counterexample}`,

@@ -77,7 +77,7 @@ it('states each core theorem before its evidence', () => {
 describe('the standing of a claim', () => {
   it('is declared unless the claim has a proof', () => {
     const undeclared = standings.filter(({ standing, proof }) => !standing && !proof);
-    expectNone(undeclared, 'Give each claim a `standing` or a `proof`.');
+    expectNone(undeclared, 'Give each claim a `provenance` or a `proof`.');
   });
 
   it('is published, derived or proved for at least one claim of each theorem', () => {
@@ -89,19 +89,19 @@ describe('the standing of a claim', () => {
   it('is declared for the first claim of a core theorem, even with a proof', () => {
     const firstClaims = core.flatMap((id) => standings.find((claim) => claim.id === id) ?? []);
     const undeclared = firstClaims.filter(({ standing }) => !standing);
-    expectNone(undeclared, 'Give the first claim a `standing`.');
+    expectNone(undeclared, 'Give the first claim a `provenance`.');
   });
 
   it('is not "conjectured" if the claim has a proof', () => {
     const proved = standings.filter(({ standing, proof }) => standing?.kind === 'conjectured' && proof);
-    expectNone(proved, 'Change the `standing` of the proved claim.');
+    expectNone(proved, 'Change the `provenance` of the proved claim.');
   });
 
   it('has a proof and a source that was seen if its hypotheses are weaker than the published ones', () => {
     const unsupported = standings.filter(
       ({ standing, proof }) => standing?.kind === 'published' && standing.differs && !(proof && standing.seen),
     );
-    expectNone(unsupported, 'Give a claim with `differs` a `proof` and `seen`, or derive it.');
+    expectNone(unsupported, 'Give a claim with `weakerHypotheses` a `proof` and `versionRead`, or derive it.');
   });
 
   it("cites one of the theorem's sources if the claim is published", () => {
@@ -124,7 +124,7 @@ describe('the standing of a claim', () => {
       return !derivationHtml(claim) && !claim.proof;
     });
     expect(ours).not.toHaveLength(0);
-    expectNone(unexplained, 'Give the claim a `derived:` standing.');
+    expectNone(unexplained, 'Give the claim a `provenance` with `derived`.');
   });
 });
 

@@ -33,9 +33,12 @@ describe.runIf(IS_POSIX)('the recipes', { timeout: 900_000 }, () => {
 
   it('record no false bound, and give advice for each broken rule', () => {
     const { code } = EDITS.find(({ path }) => path === file)!;
-    copy.write(file, code.replace('<= (1 - mu/L)^k', '<= (1 - mu/L)^(3*k)').replace(/standing:\n.*\n.*/, ''));
+    copy.write(
+      file,
+      code.replace('<= (1 - mu/L)^k', '<= (1 - mu/L)^(3*k)').replace(/provenance: \{\n.*\n.*\n.*\n.*/, ''),
+    );
     const { status, stderr } = copy.run(updateTheorem);
-    for (const text of ['Claim 1 has the verdict "violated"', 'a `standing`', 'Add a `proofIdea`'])
+    for (const text of ['Claim 1 has the verdict "violated"', 'a `provenance`', 'Add a `proofIdea`'])
       expect(stderr).toContain(text);
     expect(status).toBe(1);
     expect(copy.read(recording)).toBe(read(recording));

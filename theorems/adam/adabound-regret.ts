@@ -26,14 +26,16 @@ export default theorem({
     upper: '$\\eta_u$ upper clipping limit [X^2/F]',
   },
   claim: 'regret <= Dinf^2/2*S + (2*sqrt(k) - 1)*upper*G^2 when k >= 1',
-  standing:
-    'derived: In each coordinate, summation by parts bounds the distance terms by Dinf^2/2 times the sum of the increases of u. The gradient terms sum to at most (2 sqrt(k) - 1) upper G^2/2.',
+  provenance: {
+    derived:
+      'In each coordinate, summation by parts bounds the distance terms by Dinf^2/2 times the sum of the increases of u. The gradient terms sum to at most (2 sqrt(k) - 1) upper G^2/2.',
+  },
   falseClaims: {
     'regret <= Dinf^2/2*|u|_1 + (2*sqrt(k) - 1)*upper*G^2 when k >= 1': {
       source: 'luo2019, Theorem 4',
       erratum: {
         kind: 'error',
-        seen: 'The ICLR 2019 paper, page 5.',
+        versionRead: 'The ICLR 2019 paper, page 5.',
         setting:
           'AdaBound clips the rate α/√v to an interval, and divides it by √t. The vector u holds the inverse step ' +
           'sizes. We state the case `beta1 = 0` on a box, where the weighted projection is the Euclidean one. The ' +

@@ -54,7 +54,7 @@ export default theorem({
   claims: {
     short: {
       claim: '|x_T| <= r*|x_0| + sqrt(1 + eta*lambda*(beta2 - beta1)*(1 + C)/((1 - beta1)*(1 - beta2)))/lambda',
-      standing: 'derived: docs/explanation/derivations.md#the-box-of-adamw',
+      provenance: { derived: 'docs/explanation/derivations.md#the-box-of-adamw' },
       attainedAt: constantGradients(),
       mutants: {
         'r*|x_0| + 1/lambda': {
@@ -66,8 +66,10 @@ export default theorem({
     any: {
       claim: '|x_T| <= r*|x_0| + (1 - r)*U/lambda',
       summary: 'a larger box for every step size',
-      standing:
-        'derived: By the Cauchy-Schwarz inequality, |m_t| <= U sqrt(v_t). So |x_t| <= (1 - eta lambda) |x_{t-1}| + eta U; unroll this recursion.',
+      provenance: {
+        derived:
+          'By the Cauchy-Schwarz inequality, |m_t| <= U sqrt(v_t). So |x_t| <= (1 - eta lambda) |x_{t-1}| + eta U; unroll this recursion.',
+      },
       attainedAt: growingGradients(),
     },
   },

@@ -20,8 +20,10 @@ export default theorem({
   claims: {
     exact: {
       claim: 'Var[x] = eta/(lambda*(2 - eta*lambda)) * (1 - beta1)/(1 + beta1) * (1 + a*beta1)/(1 - a*beta1)',
-      standing:
-        'derived: The stationary momentum has the autocovariance beta1^|j| (1 - beta1)/(1 + beta1), and x = -eta sum_j a^j m_{k-j}. The double geometric sum of a^(i+j) beta1^|i-j| is (1 + a beta1)/((1 - a^2)(1 - a beta1)).',
+      provenance: {
+        derived:
+          'The stationary momentum has the autocovariance beta1^|j| (1 - beta1)/(1 + beta1), and x = -eta sum_j a^j m_{k-j}. The double geometric sum of a^(i+j) beta1^|i-j| is (1 + a beta1)/((1 - a^2)(1 - a beta1)).',
+      },
       mutants: {
         'eta/lambda': 'claims about twice the stationary variance',
         'eta/(2*lambda)*(1 - beta1)/(1 + beta1)': 'ignores that momentum correlates consecutive updates',
@@ -30,8 +32,10 @@ export default theorem({
     simple: {
       claim: 'abs(Var[x]/(eta/(2*lambda)) - 1) <= eta*lambda/(1 - beta1)',
       summary: 'the approximation of the source, with its error',
-      standing:
-        'derived: With u = eta lambda, the ratio is the product of 2/(2 - u), (1 + a beta1)/(1 + beta1) and (1 - beta1)/(1 - a beta1). The first factor is 1/(1 - u/2) <= 1 + u, the second lies in [1 - u/2, 1], and the third in [1 - u/(1 - beta1), 1].',
+      provenance: {
+        derived:
+          'With u = eta lambda, the ratio is the product of 2/(2 - u), (1 + a beta1)/(1 + beta1) and (1 - beta1)/(1 - a beta1). The first factor is 1/(1 - u/2) <= 1 + u, the second lies in [1 - u/2, 1], and the third in [1 - u/(1 - beta1), 1].',
+      },
       mutants: { 'eta*lambda': 'claims that the error does not depend on the momentum' },
     },
   },

@@ -26,8 +26,10 @@ export default theorem({
   claims: {
     stationary: {
       claim: 'mean_{j<k} (|∇f(x_j)|_1 + lambda*<∇f(x_j), x_j>) <= Delta/(eta*k) + 2*eta*d*L when k >= 1 and inside',
-      standing:
-        'derived: Inside the box, each coordinate moves by at most 2 eta. By the descent lemma, f decreases by at least eta times the residual minus 2 eta^2 d L. Sum over the iterations.',
+      provenance: {
+        derived:
+          'Inside the box, each coordinate moves by at most 2 eta. By the descent lemma, f decreases by at least eta times the residual minus 2 eta^2 d L. Sum over the iterations.',
+      },
       tightness: { 0.95: on(scalarQuadratic(), { eta: '0.0001/lambda', lambda: '0.01*sqrt(L/Delta)', T: 140 }) },
       mutants: {
         'Delta/(eta*k)': {
@@ -39,7 +41,9 @@ export default theorem({
     box: {
       claim: '|x|_inf <= 1/lambda when inside',
       summary: 'the iterates stay in the box',
-      standing: 'derived: The next iterate is a convex combination of x and the point -sign(∇f(x))/lambda of the box.',
+      provenance: {
+        derived: 'The next iterate is a convex combination of x and the point -sign(∇f(x))/lambda of the box.',
+      },
       mutants: { '1/(2*lambda)': 'halves the radius of the box' },
     },
   },

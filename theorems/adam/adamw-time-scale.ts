@@ -29,7 +29,7 @@ export default theorem({
   claims: {
     average: {
       claim: 'x_T = sum_t a*(1 - a)^(T - t)*(-u_t/lambda)',
-      standing: 'derived: Unroll the recursion x_t = (1 - a) x_{t-1} + a (-u_t/lambda) from x_0 = 0.',
+      provenance: { derived: 'Unroll the recursion x_t = (1 - a) x_{t-1} + a (-u_t/lambda) from x_0 = 0.' },
       scale: 'eta',
       mutants: {
         'sum_t lambda*(1 - lambda)^(T - t)*(-u_t/lambda)':
@@ -38,7 +38,7 @@ export default theorem({
     },
     memory: {
       claim: '|x_T + eta*sum_{t=1}^{m} (1 - a)^(t - 1)*u_{T+1-t}| <= exp(-a*m)/lambda',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'what all but the last m updates add falls exponentially with m',
       tightness: { 0.9: on({ u: tabulate(60, () => 1), m: 1, eta: 0.1, lambda: 1 }) },
       mutants: {

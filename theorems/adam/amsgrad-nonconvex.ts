@@ -35,7 +35,7 @@ export default theorem({
     changes: 'term of the changes of the preconditioner',
   },
   claim: 'E[meanGradSquared] <= (Ginf + eps)*(start + noise + changes) when k >= 1',
-  standing: 'derived: docs/explanation/derivations.md#amsgrad',
+  provenance: { derived: 'docs/explanation/derivations.md#amsgrad' },
   proofIdea:
     'Follow the point to which momentum would still carry the run: it takes scaled steps of SGD. The scale depends ' +
     'on the newest gradient, but it only ever shrinks, so all its changes together are bounded. The rest is the ' +

@@ -24,8 +24,7 @@ export default theorem({
     lambda: '$\\lambda$ decay factor of the momentum [1]',
   },
   claim: `regret <= ${START} + ${MOMENTUM} + ${STEPS} when k >= 1 and Q > 0`,
-  standing: 'reddi2018, Theorem 4',
-  seen: 'ICLR 2018',
+  provenance: { published: 'reddi2018, Theorem 4', versionRead: 'ICLR 2018' },
 
   proofIdea:
     'Expand the squared distance to the fixed decision in the metric of the step. The maximum keeps the steps from ' +

@@ -22,7 +22,7 @@ export default theorem({
     momentum: {
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - gamma)))*Q when k >= 1 and Q > 0',
-      standing: 'alacaoglu2020, Theorem 1',
+      provenance: { published: 'alacaoglu2020, Theorem 1' },
       tightness: { 0.7: on(corner(), { alpha: '0.7*Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
       mutants: {
         'Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1': 'omits the term proportional to the step size alpha',
@@ -50,7 +50,7 @@ export default theorem({
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha)*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/(1 - beta2))*Q/2 when k >= 1 and Q > 0 and beta1 == 0',
       summary: 'without momentum, half of the second term suffices',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       attainedAt: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }),
     },
   },

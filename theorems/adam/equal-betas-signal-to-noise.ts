@@ -29,7 +29,7 @@ export default theorem({
   claims: {
     ratio: {
       claim: '|m|/sqrt(v) = 1/sqrt(1 + variance/m^2) when m != 0',
-      standing: 'orvieto2025',
+      provenance: { published: 'orvieto2025' },
       scale: '1',
       mutants: {
         '|m|/sqrt(m^2 + mean_i (g_i - m)^2)': 'computes the variance with equal weights instead of exponential weights',
@@ -37,7 +37,7 @@ export default theorem({
     },
     bounded: {
       claim: '|m|/sqrt(v) <= 1',
-      standing: 'derived: The denominator in the claim `ratio` is at least 1.',
+      provenance: { derived: 'The denominator in the claim `ratio` is at least 1.' },
       summary: 'so no step is longer than the learning rate',
       attainedAt: on({ g: [0.3, 0.3, 0.3], beta: 0.9 }),
       without: {

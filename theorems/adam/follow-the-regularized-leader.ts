@@ -35,8 +35,10 @@ export default theorem({
     penalty: '$c$ weight of the penalty',
   },
   claim: 'sum_i beta^(k - i)*g_i*s + penalty*s^2/2 <= sum_i beta^(k - i)*g_i*u + penalty*u^2/2',
-  standing:
-    'derived: With S = sum_i beta^(k - i) g_i, the right side is the quadratic S u + penalty u^2/2, whose minimizer is -S/penalty. That is s, since m = (1 - beta) S and sqrt(v) = (1 - beta) penalty.',
+  provenance: {
+    derived:
+      'With S = sum_i beta^(k - i) g_i, the right side is the quadratic S u + penalty u^2/2, whose minimizer is -S/penalty. That is s, since m = (1 - beta) S and sqrt(v) = (1 - beta) penalty.',
+  },
   proofIdea:
     'The discounted losses are linear in the step and the penalty is a quadratic, so the best step is minus their ' +
     'gradient over the weight of the penalty. With $\\beta_2 = \\beta_1^2$ that quotient is $-m/\\sqrt{v}$.',

@@ -26,8 +26,10 @@ export default theorem({
   claims: {
     steps: {
       claim: '|x - x-| = (1 - (1 - r)*beta1^k)/sqrt(1 - (1 - r^2)*beta2^k) when k >= 1',
-      standing:
-        'derived: The gradient is 1, so each step multiplies 1 - m by beta1 and 1 - v by beta2. They start at 1 - r and 1 - r^2.',
+      provenance: {
+        derived:
+          'The gradient is 1, so each step multiplies 1 - m by beta1 and 1 - v by beta2. They start at 1 - r and 1 - r^2.',
+      },
       mutants: {
         '1': 'claims that every update has size 1, with no overshoot',
         '(1 - beta1^k)/sqrt(1 - beta2^k)':
@@ -36,8 +38,10 @@ export default theorem({
     },
     largest: {
       claim: '|x - x-| <= 6.572 when beta1 == 0.9 and r == 0',
-      standing:
-        'derived: By the claim `steps`, the step is at most (1 - 0.9^k)/sqrt(1 - 0.999^k). For k >= 24 this is below 1/sqrt(1 - 0.999^24) < 6.5. The largest of the other 23 values is below 6.569, at k = 12.',
+      provenance: {
+        derived:
+          'By the claim `steps`, the step is at most (1 - 0.9^k)/sqrt(1 - 0.999^k). For k >= 24 this is below 1/sqrt(1 - 0.999^24) < 6.5. The largest of the other 23 values is below 6.569, at k = 12.',
+      },
       attainedAt: defaultBetas,
       mutants: {
         '(1 - beta1)/sqrt(1 - beta2)': {

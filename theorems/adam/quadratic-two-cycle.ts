@@ -42,8 +42,10 @@ export default theorem({
   claims: {
     cycle: {
       claim: 'x+ = -x when A == D',
-      standing:
-        'derived: Let r = (1 - beta1)/(1 + beta1). If |x| = D, m = -r h x and v = (h D)^2, as at the start, then m+ = r h x and v+ = v. The step is eta r h x/(h D + eps) = 2 x, so the same holds at x+ = -x.',
+      provenance: {
+        derived:
+          'Let r = (1 - beta1)/(1 + beta1). If |x| = D, m = -r h x and v = (h D)^2, as at the start, then m+ = r h x and v+ = v. The step is eta r h x/(h D + eps) = 2 x, so the same holds at x+ = -x.',
+      },
       tolerance: 1e-9,
       mutants: { 'x+ = x when A == D': 'claims a fixed point instead of a cycle of period 2' },
       without: {
@@ -55,8 +57,10 @@ export default theorem({
     },
     repels: {
       claim: '|x| >= (1 + 2*(A - R)/(R + eps/h))^k*D when k >= 1 and R <= A',
-      standing:
-        'derived: Let r = (1 - beta1)/(1 + beta1) and q = (A + eps/h)/(R + eps/h) >= 1. Suppose that m/x lies in [-r h, 0], as at the start. Then m+ = u r h x with u >= 1, and sqrt(v+) <= h R gives -x+/x >= 2 u q - 1. This is at least u, so the hypothesis holds again, and at least 2 q - 1, the factor of the claim.',
+      provenance: {
+        derived:
+          'Let r = (1 - beta1)/(1 + beta1) and q = (A + eps/h)/(R + eps/h) >= 1. Suppose that m/x lies in [-r h, 0], as at the start. Then m+ = u r h x with u >= 1, and sqrt(v+) <= h R gives -x+/x >= 2 u q - 1. This is at least u, so the hypothesis holds again, and at least 2 q - 1, the factor of the claim.',
+      },
       summary: 'inside of it, runs are driven out exponentially fast',
       attainedAt: on(withAmplitudeRatio(2), { T: 1 }),
     },

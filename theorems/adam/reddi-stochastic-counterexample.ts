@@ -24,8 +24,10 @@ export default theorem({
   claims: {
     climbs: {
       claim: 'E[f(x)] >= c*k',
-      standing:
-        'derived: A large gradient moves x down by at most 1/sqrt(1 - beta2). Otherwise x moves up by 1/sqrt(beta2 v + 1 - beta2), and E[v] <= E[g^2] = 4m - 3. By Jensen’s inequality the mean step is at least c.',
+      provenance: {
+        derived:
+          'A large gradient moves x down by at most 1/sqrt(1 - beta2). Otherwise x moves up by 1/sqrt(beta2 v + 1 - beta2), and E[v] <= E[g^2] = 4m - 3. By Jensen’s inequality the mean step is at least c.',
+      },
       samplingBound: '-k/sqrt(1 - beta2) <= f(x) <= k/sqrt(1 - beta2)',
       attainedAt: on({ m: 5, beta2: 0, T: 3 }),
       mutants: {
@@ -38,8 +40,9 @@ export default theorem({
     rare: {
       claim: 'c >= 1/(12*sqrt(m)) when m >= 8/(1 - beta2)',
       summary: 'the drift is positive if the large gradient is rare enough',
-      standing:
-        'derived: For such m, the first term of c is at least 7/(16 sqrt(m)) and the second is at most 1/sqrt(8m).',
+      provenance: {
+        derived: 'For such m, the first term of c is at least 7/(16 sqrt(m)) and the second is at most 1/sqrt(8m).',
+      },
       mutants: { 'when m >= 2': 'omits the condition that the large gradient is rare' },
     },
   },

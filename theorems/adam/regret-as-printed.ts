@@ -35,7 +35,7 @@ export default theorem({
       source: 'kingma2015, Theorem 4.1',
       erratum: {
         kind: 'error',
-        seen: 'arXiv:1412.6980v9.',
+        versionRead: 'arXiv:1412.6980v9.',
         setting:
           'Adam runs on convex losses with bias correction and the step sizes α/√t. We state all three terms of the ' +
           'bound for `beta1 = 0` and ε = 0. The source assumes that the distances between the iterates are bounded. ' +
@@ -63,8 +63,10 @@ export default theorem({
       assumes: ['rare-large-gradient(C, slope, radius)'],
       claim: 'regret >= k*slope*radius*(2*C - 4)/3 when mod(k, 3) == 0 and beta2 <= min(1/5, 1/C^2)',
       summary: 'the lower bound of Reddi et al. also holds with bias correction',
-      standing:
-        'derived: Let the slope be 1, and let round t have the large gradient. The corrected second moment is a weighted mean of the squared gradients. It is at least 4 C^2/5 in round t, and C^2 if t = 1. In the next two rounds it is at most 2 and 6/5. So these two steps undo the first, and each period starts at x = radius. Its loss is at least (C - 2) radius, and the best point has the loss -(C - 2) radius.',
+      provenance: {
+        derived:
+          'Let the slope be 1, and let round t have the large gradient. The corrected second moment is a weighted mean of the squared gradients. It is at least 4 C^2/5 in round t, and C^2 if t = 1. In the next two rounds it is at most 2 and 6/5. So these two steps undo the first, and each period starts at x = radius. Its loss is at least (C - 2) radius, and the best point has the loss -(C - 2) radius.',
+      },
       mutants: { 'k*slope*radius*(2*C - 4)/2': '1.5 times the lower bound' },
     },
   },

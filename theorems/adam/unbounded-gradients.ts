@@ -31,7 +31,7 @@ export default theorem({
     C: 'factor of the lag of the moving averages',
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|_1] <= Delta/(alpha*k) + C*alpha*d*L + (3 + U)*sqrt(d*sigma2) when k >= 1',
-  standing: 'derived: docs/explanation/derivations.md#adam-without-bounded-gradients',
+  provenance: { derived: 'docs/explanation/derivations.md#adam-without-bounded-gradients' },
   proofIdea:
     'Every update is bounded, so the gradient changes little within the memory of the moving averages. Up to that ' +
     'lag and the noise, each coordinate moves by $\\alpha$ against the sign of its partial derivative. The descent ' +

@@ -31,8 +31,10 @@ export default theorem({
     q: 'the ratio beta1^2/beta2',
   },
   claim: '|m|/sqrt(v) <= (1 - beta1)/sqrt(1 - beta2)*sqrt((1 - q^k)/(1 - q))*sqrt(1 - beta2^k)/(1 - beta1^k)',
-  standing:
-    'derived: Write beta1^j g_(k-j) as (beta1/sqrt(beta2))^j times sqrt(beta2)^j g_(k-j), and apply the Cauchy-Schwarz inequality.',
+  provenance: {
+    derived:
+      'Write beta1^j g_(k-j) as (beta1/sqrt(beta2))^j times sqrt(beta2)^j g_(k-j), and apply the Cauchy-Schwarz inequality.',
+  },
   proofIdea:
     'Write each term of $m$ as a factor times the square root of the same term of $v$. By Cauchy-Schwarz $m^2/v$ is ' +
     'at most the sum of the squared factors, a geometric series in $\\beta_1^2/\\beta_2$.',

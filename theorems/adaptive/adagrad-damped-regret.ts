@@ -15,14 +15,16 @@ export default theorem({
   where: ['delta > 0', 'alpha > 0'],
   symbols: { alpha: 'step size [X]', delta: 'damping [F/X]' },
   claim: 'regret <= (Dinf^2/(2*alpha) + alpha)*sum_i sqrt(v[i]) + d*delta*Dinf^2/(2*alpha)',
-  standing:
-    'derived: Follow the proof of adaptive/adagrad-diagonal-regret. In each coordinate the distances telescope to at most Dinf^2 (sqrt(v) + delta)/(2 alpha), and the damping only decreases the other sum.',
+  provenance: {
+    derived:
+      'Follow the proof of adaptive/adagrad-diagonal-regret. In each coordinate the distances telescope to at most Dinf^2 (sqrt(v) + delta)/(2 alpha), and the damping only decreases the other sum.',
+  },
   falseClaims: {
     'regret <= (Dinf^2/(2*alpha) + alpha)*sum_i sqrt(v[i])': {
       source: 'mukkamala2017, Theorem 2.1',
       erratum: {
         kind: 'slip',
-        seen: 'The first author’s copy of the ICML 2017 paper.',
+        versionRead: 'The first author’s copy of the ICML 2017 paper.',
         setting:
           'AdaGrad divides the gradient by `sqrt(v) + delta`, where v is the sum of the squared gradients. The ' +
           'losses are convex, and `Dinf` bounds the distances in each of the d coordinates.',

@@ -25,7 +25,7 @@ export default theorem({
     eta: 'step size',
   },
   claim: 'sum_t <g_t, x_t - u> <= (D^2/(2*eta) + eta)*tr(G_k^(1/2))',
-  standing: 'duchi2011, Theorem 7',
+  provenance: { published: 'duchi2011, Theorem 7' },
   proofIdea:
     'In the metric of the preconditioner the squared distances telescope, up to its growth, which adds up to its ' +
     'trace. The squared steps add up to twice that trace at most, since the trace of a matrix square root is ' +

@@ -14,8 +14,10 @@ export default theorem({
   where: ['eta > 0', 'b0 > 0'],
   symbols: { R: 'diameter of the set [X]', eta: 'step size [X]', b0: '$b_0$ square root of the initial sum [F/X]' },
   claim: 'regret <= (R^2/(2*eta) + eta)*sqrt(s)',
-  standing:
-    'derived: The steps eta/sqrt(s+) do not increase, so the distances telescope to at most R^2 sqrt(s)/(2 eta). The sum of |g|^2/sqrt(s+) is at most 2 sqrt(s).',
+  provenance: {
+    derived:
+      'The steps eta/sqrt(s+) do not increase, so the distances telescope to at most R^2 sqrt(s)/(2 eta). The sum of |g|^2/sqrt(s+) is at most 2 sqrt(s).',
+  },
 
   proof: {
     feasible: ['x'],

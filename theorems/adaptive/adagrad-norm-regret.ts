@@ -16,7 +16,7 @@ export default theorem({
   method: ['s+ = s + |∇l(x)|^2', 'x+ = proj(x - R*∇l(x)/sqrt(2*s+))'],
   symbols: { R: 'diameter of the set [X]' },
   claim: 'regret <= sqrt(2)*R*sqrt(s) when s > 0',
-  standing: 'streeter2010',
+  provenance: { published: 'streeter2010' },
   proofIdea:
     'As steps shrink, the squared distances telescope to the squared diameter over twice the last step. And ' +
     '$\\sum_k a_k/\\sqrt{a_0 + \\dots + a_k} \\le 2\\sqrt{\\sum_k a_k}$ for the squared gradients. The step makes ' +

@@ -37,7 +37,7 @@ export default theorem({
   claims: {
     rate: {
       claim: 'bestGap <= 4*exp(1)*D*G*sqrt(k + 1)/N when N > 0',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: {
         'D*G/sqrt(k)': {
           counterexample: absoluteValue,
@@ -47,13 +47,13 @@ export default theorem({
     },
     weighted: {
       claim: 'sum_{j<k} r_j*(f(x_j) - f*) <= 4*D*r*sqrt(s)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'from which it follows',
       mutants: { 'D*r*sqrt(s)/2': 'an eighth of the bound' },
     },
     estimate: {
       claim: 'r <= D',
-      standing: 'defazio2023',
+      provenance: { published: 'defazio2023' },
       summary: 'the guess is never too large',
       attainedAt: on(absoluteValue, { q: 1 }),
       mutants: {

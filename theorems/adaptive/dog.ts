@@ -31,7 +31,7 @@ export default theorem({
   claims: {
     ball: {
       claim: 'bestGap <= 7/2*R*G*(1 + log2(R/d0))/sqrt(k) when k >= 1',
-      standing: 'derived: Use D <= R and r <= R in the claim `rate`.',
+      provenance: { derived: 'Use D <= R and r <= R in the claim `rate`.' },
       mutants: {
         '7/2*R*G/sqrt(k)': {
           counterexample: on(absoluteValue, { p: 1, T: 20 }),
@@ -42,7 +42,7 @@ export default theorem({
     rate: {
       summary: 'only the distance that the run has gone counts',
       claim: 'bestGap <= (2*D + 3*r/2)*G*(1 + log2(r/d0))/sqrt(k) when k >= 1',
-      standing: 'derived: docs/explanation/derivations.md#distance-over-gradients',
+      provenance: { derived: 'docs/explanation/derivations.md#distance-over-gradients' },
       tightness: { 0.499: on(absoluteValue, { T: 1 }) },
       mutants: {
         '(2*D + 3*r/2)*G/sqrt(k)': {
@@ -58,7 +58,7 @@ export default theorem({
     weighted: {
       summary: 'both follow from this',
       claim: 'sum_{j<k} r_j*(f(x_j) - f*) <= r*(2*D + 3*r/2)*sqrt(sum_{j<k} |∇f(x_j)|^2) when k >= 1',
-      standing: 'derived: docs/explanation/derivations.md#distance-over-gradients',
+      provenance: { derived: 'docs/explanation/derivations.md#distance-over-gradients' },
       tightness: { 0.499: on(absoluteValue, { T: 1 }) },
       mutants: { '3*r^2/2*sqrt(sum_{j<k} |∇f(x_j)|^2)': 'omits the term of the initial distance D' },
       without: {

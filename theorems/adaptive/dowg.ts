@@ -33,7 +33,7 @@ export default theorem({
   claims: {
     ball: {
       claim: 'bestGap <= 7/2*R*G*sqrt((1 + 3*log2(R/d0))/k) when k >= 1',
-      standing: 'derived: docs/explanation/derivations.md#distance-over-gradients',
+      provenance: { derived: 'docs/explanation/derivations.md#distance-over-gradients' },
       assumes: ['lipschitz(G)'],
       mutants: {
         '7/2*R*G/sqrt(k)': {
@@ -44,7 +44,7 @@ export default theorem({
     },
     smooth: {
       claim: 'bestGap <= 49/2*L*R^2*(1 + 3*log2(R/d0))/k when k >= 1',
-      standing: 'derived: docs/explanation/derivations.md#distance-over-gradients',
+      provenance: { derived: 'docs/explanation/derivations.md#distance-over-gradients' },
       assumes: ['smooth(L)'],
       summary: 'the same steps profit from smoothness',
       mutants: {
@@ -57,7 +57,7 @@ export default theorem({
     weighted: {
       summary: 'both follow from this',
       claim: 'sum_{j<k} r_j^2*(f(x_j) - f*) <= r*(2*D + 3*r/2)*sqrt(sum_{j<k} r_j^2*|∇f(x_j)|^2) when k >= 1',
-      standing: 'derived: docs/explanation/derivations.md#distance-over-gradients',
+      provenance: { derived: 'docs/explanation/derivations.md#distance-over-gradients' },
       tightness: { 0.499: absoluteValue(1) },
       without: {
         convex: {

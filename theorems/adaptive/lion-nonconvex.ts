@@ -33,7 +33,7 @@ export default theorem({
     noise: '2*rho*sqrt(sigma2)*((1 + beta1/(1 - beta2))/k + sqrt((1 - beta1)^2 + beta1^2*(1 - beta2)/(1 + beta2)))',
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*k) + eta*C/2 + lag + noise when k >= 1',
-  standing: 'derived: docs/explanation/derivations.md#steepest-descent-with-momentum',
+  provenance: { derived: 'docs/explanation/derivations.md#steepest-descent-with-momentum' },
   proofIdea:
     'A step of fixed length gains the dual norm of the gradient, less twice the error of the momentum. Gradients ' +
     'change by at most $\\eta C$ a step, so that error is a geometric series. Of the noise, the two averages leave ' +

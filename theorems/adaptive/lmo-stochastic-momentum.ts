@@ -32,7 +32,7 @@ export default theorem({
   },
   where: { floor: 'rho*sqrt(sigma2)*(1/(a*k) + sqrt(a/(2 - a)))', lag: 'eta*C*(1 - a)/a' },
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*k) + eta*C/2 + 2*(floor + lag) when k >= 1',
-  standing: 'derived: docs/explanation/derivations.md#steepest-descent-with-momentum',
+  provenance: { derived: 'docs/explanation/derivations.md#steepest-descent-with-momentum' },
   proofIdea:
     'A step of fixed length gains the dual norm of the gradient, less twice the error of the momentum. That error ' +
     'is lag, a geometric series, plus averaged noise. The noise is averaged in the Euclidean norm, which costs the ' +

@@ -27,7 +27,7 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[meanGap] <= G*D/(a*sqrt(k)) when k >= 1',
-      standing: 'schaipp2023',
+      provenance: { published: 'schaipp2023' },
       attainedAt: absoluteValue,
       mutants: {
         'G*D/(a*k)': {
@@ -41,7 +41,7 @@ export default theorem({
     },
     closer: {
       claim: '|x+ - x*|^2 + |x+ - x|^2 <= |x - x*|^2',
-      standing: 'schaipp2023',
+      provenance: { published: 'schaipp2023' },
       summary: 'no step of any run leads away from the minimizer',
       attainedAt: absoluteValue,
     },

@@ -31,16 +31,20 @@ export default theorem({
   claims: {
     cubic: {
       claim: "|I - X_k'*X_k|_2 <= |I - X_0'*X_0|_2^(2^k)",
-      standing:
-        'derived: A step keeps the singular vectors. For a singular value x in (0, 1] and e = 1 - x^2, it gives x+ = x (1 + e/2) > 0 and e+ = e^2 (3 + e)/4, which lies in [0, e^2].',
+      provenance: {
+        derived:
+          'A step keeps the singular vectors. For a singular value x in (0, 1] and e = 1 - x^2, it gives x+ = x (1 + e/2) > 0 and e+ = e^2 (3 + e)/4, which lies in [0, e^2].',
+      },
       scale: '1',
       attainedAt: scalarMatrix(0.001, 1),
       mutants: { "|I - X_0'*X_0|_2^(3^k)": 'claims cubic instead of quadratic convergence' },
     },
     polar: {
       claim: "|X_k - U|_2 <= |I - X_0'*X_0|_2^(2^k)",
-      standing:
-        'derived: U has the singular vectors of X_k, and the singular values 1. Use 1 - x <= 1 - x^2 on [0, 1], and the claim `cubic`.',
+      provenance: {
+        derived:
+          'U has the singular vectors of X_k, and the singular values 1. Use 1 - x <= 1 - x^2 on [0, 1], and the claim `cubic`.',
+      },
       scale: '1',
       summary: 'and the limit is the polar factor',
       tightness: { 0.99: scalarMatrix(0.001, 1) },
@@ -53,8 +57,10 @@ export default theorem({
     },
     quintic: {
       claim: "|I - Y_k'*Y_k|_2 <= |I - Y_0'*Y_0|_2^(3^k)",
-      standing:
-        'derived: For a singular value y in (0, 1] and e = 1 - y^2, a step gives y+ = y (1 + e/2 + 3 e^2/8) and e+ = e^3 (40 + 15 e + 9 e^2)/64, which lies in [0, e^3].',
+      provenance: {
+        derived:
+          'For a singular value y in (0, 1] and e = 1 - y^2, a step gives y+ = y (1 + e/2 + 3 e^2/8) and e+ = e^3 (40 + 15 e + 9 e^2)/64, which lies in [0, e^3].',
+      },
       scale: '1',
       mutants: { "|I - Y_0'*Y_0|_2^(4^k)": 'claims convergence of order 4 instead of 3' },
     },

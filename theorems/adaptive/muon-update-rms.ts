@@ -33,7 +33,7 @@ export default theorem({
   claims: {
     muon: {
       claim: '|U|_F/sqrt(A*B) = 1/sqrt(max(A, B))',
-      standing: 'liu2025',
+      provenance: { published: 'liu2025' },
       mutants: { '1/sqrt(min(A, B))': 'uses the smaller dimension of the matrix instead of the larger' },
       without: {
         'full rank': {
@@ -44,7 +44,7 @@ export default theorem({
     },
     adam: {
       claim: 'E[m^2/v] = (1 - beta1)/(1 + beta1)*(1 + beta1^k)/(1 - beta1^k)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'the mean square of Adam’s step',
       mutants: {
         '1': 'claims that the updates have root mean square 1',

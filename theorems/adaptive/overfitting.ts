@@ -49,8 +49,7 @@ export default theorem({
   claims: {
     adaptive: {
       claim: 'missed >= 1',
-      standing: 'wilson2017, Section 3.3',
-      seen: 'NeurIPS 2017',
+      provenance: { published: 'wilson2017, Section 3.3', versionRead: 'NeurIPS 2017' },
       mutants: { 'missed <= 0.5': 'claims that half of the new negative examples are classified correctly' },
       without: {
         'the adaptive step sizes': {
@@ -63,15 +62,13 @@ export default theorem({
     signs: {
       claim: 'spread = 1',
       summary: 'all weights of an adaptive method have the same absolute value',
-      standing: 'wilson2017, Lemma 3.1',
-      seen: 'NeurIPS 2017',
+      provenance: { published: 'wilson2017, Lemma 3.1', versionRead: 'NeurIPS 2017' },
       mutants: { 'spread >= 1.5': 'claims that the informative feature gets a larger weight' },
     },
     leastNorm: {
       claim: 'error <= 0',
       summary: 'the solution of least norm classifies every new example correctly',
-      standing: 'wilson2017, Section 3.3',
-      seen: 'NeurIPS 2017',
+      provenance: { published: 'wilson2017, Section 3.3', versionRead: 'NeurIPS 2017' },
       mutants: { 'error >= missed/10': 'claims that the solution of least norm shares some of these errors' },
     },
   },

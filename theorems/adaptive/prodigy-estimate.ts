@@ -33,7 +33,7 @@ export default theorem({
   claims: {
     rate: {
       claim: 'bestGap <= D*G*(2 + log(1 + k))*sqrt(2*exp(1)/N) when N > 0',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: {
         'D*G/sqrt(k)': {
           counterexample: absoluteValue,
@@ -44,7 +44,7 @@ export default theorem({
     weighted: {
       summary: 'from which it follows',
       claim: 'bestGap <= sqrt(2)*D*G*(2 + log(1 + k))*r/sqrt(sum_{j<k} r_j^2) when k >= 1',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: {
         'sqrt(2)*D*G*(2 + log(1 + k))/k': {
           counterexample: on(absoluteValue, { q: 0.001 }),
@@ -54,7 +54,7 @@ export default theorem({
     },
     estimate: {
       claim: 'r <= D',
-      standing: 'mishchenko2023',
+      provenance: { published: 'mishchenko2023' },
       attainedAt: on(absoluteValue, { q: 1 }),
       mutants: {
         'r <= D/2 when r > d0': 'claims that the distance estimate never grows beyond D/2',

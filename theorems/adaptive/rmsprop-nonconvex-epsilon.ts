@@ -21,8 +21,10 @@ export default theorem({
   where: ['G > 0', '0 <= beta2 < 1', 'eps > 0', '0 < eta <= eps/L'],
   symbols: { eps: '$\\varepsilon$ constant added to the denominator [F/X]', eta: 'step size [X]' },
   claim: 'E[meanGradSquared] <= (G + eps)*(2*Delta/(eta*k) + sigma2/eps) when k >= 1',
-  standing:
-    'derived: Each entry of the step is that of g divided by a number between eps and G + eps. With the descent lemma, E f(x+) <= f(x) - eta/2 (|∇f(x)|^2/(G + eps) - sigma^2/eps). Sum over the iterations.',
+  provenance: {
+    derived:
+      'Each entry of the step is that of g divided by a number between eps and G + eps. With the descent lemma, E f(x+) <= f(x) - eta/2 (|∇f(x)|^2/(G + eps) - sigma^2/eps). Sum over the iterations.',
+  },
 
   proof: {
     secondMoments: ['v'],

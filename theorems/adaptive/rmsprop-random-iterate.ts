@@ -24,7 +24,7 @@ export default theorem({
   ],
   claim: `E[|∇f(x_tau)|^2]
     <= 2*R*(f(x_0) - f*)/(alpha*T) + C*(log(1 + R^2/((1 - beta)*eps))/T - log(beta))`,
-  standing: 'defossez2022, Theorem 2',
+  provenance: { published: 'defossez2022, Theorem 2' },
   symbols: {
     R: 'gradient bound plus the square root of epsilon',
     C: 'factor of the noise and the step size',

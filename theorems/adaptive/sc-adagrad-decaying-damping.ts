@@ -30,14 +30,16 @@ export default theorem({
     r: 'the product a b, or 1 if that is larger',
   },
   claim: 'regret <= start + alpha/2*(logs - d*(log(b) - a*Ginf^2) + r/(1 + log(r))*decay) when k >= 1',
-  standing:
-    'derived: Let A be the denominator of a coordinate, which starts at b. It grows by at most g^2 <= alpha mu in a round, so the distances telescope, and the regret is at most start plus alpha/2 times the sum of all g^2/A. Write g^2 as the increase of A plus the decrease of the damping. The first parts sum to at most log(A/b). Since A >= b (1 + log r)/r, the second parts sum to at most r (1 - exp(-a v))/(1 + log r). The term in a Ginf^2 is nonnegative.',
+  provenance: {
+    derived:
+      'Let A be the denominator of a coordinate, which starts at b. It grows by at most g^2 <= alpha mu in a round, so the distances telescope, and the regret is at most start plus alpha/2 times the sum of all g^2/A. Write g^2 as the increase of A plus the decrease of the damping. The first parts sum to at most log(A/b). Since A >= b (1 + log r)/r, the second parts sum to at most r (1 - exp(-a v))/(1 + log r). The term in a Ginf^2 is nonnegative.',
+  },
   falseClaims: {
     'regret <= start + alpha/2*(logs - (log(b) - a*Ginf^2) + a*b/(1 + log(a*b))*decay) when k >= 1': {
       source: 'mukkamala2017, Corollary 3.1',
       erratum: {
         kind: 'slip',
-        seen: 'The first author’s copy of the ICML 2017 paper.',
+        versionRead: 'The first author’s copy of the ICML 2017 paper.',
         setting:
           'SC-Adagrad divides the gradient by `v + b*exp(-a*v)`, where v is the sum of the squared gradients. The ' +
           'losses are μ-strongly convex. `Ginf` bounds the entries of their gradients, and `Dinf` the distances in ' +

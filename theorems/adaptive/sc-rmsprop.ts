@@ -30,8 +30,7 @@ export default theorem({
   claims: {
     regret: {
       claim: 'regret <= d*delta*Dinf^2/(2*alpha) + alpha/(2*c)*logarithms when k >= 1',
-      standing: 'mukkamala2017, Theorem 4.2',
-      seen: 'the first author’s copy',
+      provenance: { published: 'mukkamala2017, Theorem 4.2', versionRead: 'the first author’s copy' },
       tightness: { 0.5: damped() },
       mutants: {
         'alpha/(2*c)*logarithms': {

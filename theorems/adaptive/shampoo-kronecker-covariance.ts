@@ -47,7 +47,7 @@ export default theorem({
   claims: {
     squareRoots: {
       claim: 'sqrt(tr(L))*L^(-1/2)*X*R^(-1/2) = A^(-1/2)*X*B^(-1/2)',
-      standing: 'morwani2024',
+      provenance: { published: 'morwani2024' },
       mutants: {
         'L^(-1/2)*X*R^(-1/2) = A^(-1/2)*X*B^(-1/2)': {
           counterexample: anisotropicFactors,
@@ -61,7 +61,7 @@ export default theorem({
     },
     fourthRoots: {
       claim: 'tr(L)^(1/4)*L^(-1/4)*X*R^(-1/4) = A^(-1/4)*X*B^(-1/4)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: {
         'tr(L)^(1/4)*L^(-1/4)*X*R^(-1/4) = A^(-1/2)*X*B^(-1/2)': {
           counterexample: anisotropicFactors,

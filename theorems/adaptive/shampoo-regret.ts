@@ -44,7 +44,7 @@ export default theorem({
     eta: 'step size',
   },
   claim: 'sum_{t<=k} <G_t, W_t - U> <= (D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))',
-  standing: 'gupta2018, proof of Theorem 7',
+  provenance: { published: 'gupta2018, proof of Theorem 7' },
   proofIdea:
     'Up to the rank, the Kronecker product of the two preconditioners lies above that of full-matrix AdaGrad. So ' +
     'the proof for AdaGrad goes through, and the trace of a Kronecker product is the product of the traces.',

@@ -50,7 +50,7 @@ export default theorem({
     peak: '$\\eta_{\\max}$ best rate there',
   },
   claim: '<g, m>/tr(H*C) = 2*peak/(sqrt(b/B) + sqrt(B/b))',
-  standing: 'li2024',
+  provenance: { published: 'li2024' },
   falseClaims: { '<g, m>/tr(H*C) >= peak when B >= b': 'folklore: larger batches bear larger rates' },
   proofIdea:
     'The best step is the mean slope over the mean curvature of the signs. The slope grows like $\\sqrt{B}$. The ' +

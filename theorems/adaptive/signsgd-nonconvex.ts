@@ -28,8 +28,10 @@ export default theorem({
   },
   when: 'Delta > 0',
   claim: 'E[mean_{j<k} |∇f(x_j)|_1] <= Delta/(eta*k) + eta*d*L/2 + 2*sqrt(d*sigma2/b) when k >= 1',
-  standing:
-    'derived: Let e be the error of the mini-batch gradient. Coordinate by coordinate, <∇f, sign(∇f + e)> >= |∇f|_1 - 2 |e|_1, and E|e|_1 <= sqrt(d sigma2/b) by the Cauchy-Schwarz inequality. A step has a squared norm of at most eta^2 d. Sum the descent lemma over k steps, and divide by eta k.',
+  provenance: {
+    derived:
+      'Let e be the error of the mini-batch gradient. Coordinate by coordinate, <∇f, sign(∇f + e)> >= |∇f|_1 - 2 |e|_1, and E|e|_1 <= sqrt(d sigma2/b) by the Cauchy-Schwarz inequality. A step has a squared norm of at most eta^2 d. Sum the descent lemma over k steps, and divide by eta k.',
+  },
   proofIdea:
     'A step gains $\\eta\\|\\nabla f\\|_1$, less the curvature, less twice the entries whose sign is wrong. By ' +
     'Markov’s inequality an entry times the probability of a wrong sign is at most the noise in it. Add up over the ' +

@@ -27,8 +27,10 @@ export default theorem({
   symbols: { c: 'length of a step, in units of one that suits the function', eta: 'length of a step in the norm [X]' },
   when: 'Delta > 0',
   claim: 'mean_{j<k} |∇f(x_j)|_* <= Delta/(eta*k) + eta*C/2 when k >= 1',
-  standing:
-    'derived: As <v, steepest(v)> = -|v|_*, the curvature bound gives f(x+) <= f(x) - eta |∇f(x)|_* + C eta^2/2. Sum over k steps, and divide by eta k.',
+  provenance: {
+    derived:
+      'As <v, steepest(v)> = -|v|_*, the curvature bound gives f(x+) <= f(x) - eta |∇f(x)|_* + C eta^2/2. Sum over k steps, and divide by eta k.',
+  },
   proofIdea:
     'The step is the one of length $\\eta$ with the steepest slope, which is the dual norm of the gradient. ' +
     'Curvature takes back at most $C\\eta^2/2$. Add up over the steps.',

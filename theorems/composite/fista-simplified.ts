@@ -24,7 +24,7 @@ export default theorem({
   claims: {
     exact: {
       claim: 'gap <= 2*L*D^2 / (k^2 + 5*k + 2) when k >= 1',
-      standing: 'conjectured: the exact constant, which is computed for each k',
+      provenance: { conjectured: 'the exact constant, which is computed for each k' },
       attainedAt: [worstCaseLinear(1), worstCaseLinear(2), worstCaseLinear(10), worstCaseLinear(40)],
       mutants: {
         '2*L*D^2 / (k^2 + 5*k + 6)': 'claims the tight bound of the unconstrained case',

@@ -16,7 +16,7 @@ export default theorem({
   claims: {
     classic: {
       claim: 'gap <= 2*L*D^2 / (k + 1)^2 when k >= 1',
-      standing: 'beck2009, Theorem 4.4',
+      provenance: { published: 'beck2009, Theorem 4.4' },
       tightness: { 0.8: worstCaseLinear(40) },
       mutants: {
         'L*D^2 / (k + 1)^2': 'half the constant',

@@ -68,7 +68,7 @@ export default theorem({
     c: 'longest step along it',
   },
   claim: 'f(x_k) <= (1 - mu/(2*n*L))^(k/2)*f(x_0)',
-  standing: 'lacoste2015, Theorem 1',
+  provenance: { published: 'lacoste2015, Theorem 1' },
   proofIdea:
     'The steps towards the best vertex and away from the worst together have a slope of at least the width of the ' +
     'simplex times that towards the solution. So a full step gains a fixed fraction of the gap. Steps that are cut ' +

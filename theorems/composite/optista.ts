@@ -40,7 +40,7 @@ export default theorem({
   where: { theta: '(1 + sqrt(1 + 8*tk^2))/2' },
   symbols: { theta: '$\\theta_N$ weight of the last step, from the momentum weights t of FISTA' },
   claim: 'gap <= L*D^2/(2*(theta^2 - 1)) when k == T',
-  standing: 'jang2023',
+  provenance: { published: 'jang2023' },
   proofIdea:
     'The steps were found by minimizing the exact worst case over all methods. The proof adds up inequalities of ' +
     'convexity and smoothness with the weights of that solution.',

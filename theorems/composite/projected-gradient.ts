@@ -16,7 +16,7 @@ export default theorem({
   claims: {
     convex: {
       claim: 'gap <= L*D^2/(2*k) when k >= 1',
-      standing: 'beck2009, Theorem 3.1',
+      provenance: { published: 'beck2009, Theorem 3.1' },
       proof: {
         feasible: ['x'],
         invariant: 'L*|x - x*|^2 + 2*k*gap <= L*D^2',
@@ -34,7 +34,7 @@ export default theorem({
     stronglyConvex: {
       claim: 'dist <= (1 - mu/L)^k*D',
       assumes: ['strongly-convex(mu)'],
-      standing: 'taylor2018, Theorem 3.1',
+      provenance: { published: 'taylor2018, Theorem 3.1' },
       proof: {
         assuming: ['mu < L'],
         invariant: '|x - x*| <= (1 - mu/L)^k*D',

@@ -17,7 +17,7 @@ export default theorem({
   method: proximalGradient,
   parameters: { eta: '1/L' },
   claim: 'gap <= L*D^2 / (4*k) when k >= 1',
-  standing: 'teboulle2023',
+  provenance: { published: 'teboulle2023' },
 
   // s is the subgradient of the regularizer that the last proximal step produced.
   proof: {

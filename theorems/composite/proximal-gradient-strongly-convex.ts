@@ -27,7 +27,7 @@ export default theorem({
   method: proximalGradient,
   parameters: { h: '(0, 2]', eta: 'h/L' },
   claim: 'dist <= max(abs(1 - eta*mu), abs(1 - eta*L))^k * D',
-  standing: 'taylor2018, Theorem 3.1',
+  provenance: { published: 'taylor2018, Theorem 3.1' },
   proof: {
     assuming: ['mu < L'],
     cases: [

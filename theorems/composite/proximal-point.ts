@@ -14,7 +14,7 @@ export default theorem({
   method: proximalPoint,
   where: ['eta > 0'],
   claim: 'gap <= D^2 / (4*eta*k) when k >= 1',
-  standing: 'taylor2017composite, Theorem 4.1',
+  provenance: { published: 'taylor2017composite, Theorem 4.1' },
 
   testRanges: { eta: '[1e-4, 1e4]' },
   proof: {

@@ -57,12 +57,12 @@ export default theorem({
   claims: {
     rate: {
       claim: 'f(x_k) - f(u) <= K(u, z)/(eta*k)',
-      standing: 'lu2018',
+      provenance: { published: 'lu2018' },
       mutants: { 'K(u, z)/(100*eta*k)': 'a hundredth of the bound' },
     },
     smooth: {
       claim: 'f(u) - f(z) - <∇f(z), u - z> <= L*K(u, z)',
-      standing: 'bauschke2017',
+      provenance: { published: 'bauschke2017' },
       summary: 'relative smoothness',
       scale: 'L*(|u|_1 + |z|_1)',
       attainedAt: scalarProblem,

@@ -20,8 +20,10 @@ export default theorem({
   claims: {
     best: {
       claim: 'bestGap <= bound when k >= 1',
-      standing:
-        'derived: By convexity, a step lowers |x - x*|^2 by at least 2 eta (f(x) - f*) - eta^2 G^2. Sum over the iterations.',
+      provenance: {
+        derived:
+          'By convexity, a step lowers |x - x*|^2 by at least 2 eta (f(x) - f*) - eta^2 G^2. Sum over the iterations.',
+      },
       proof: {
         invariant: '|x - x*|^2 + 2*eta*k*bestGap <= D^2 + k*eta^2*G^2',
         step: {

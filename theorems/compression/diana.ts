@@ -36,7 +36,7 @@ export default theorem({
     weight: '$w$ weight of the shift error [X^4/F^2]',
   },
   claim: 'E[distSquared + weight*shiftError] <= max(1 - eta*mu, 1 - alpha/2)^k*start',
-  standing: 'gorbunov2020',
+  provenance: { published: 'gorbunov2020' },
   proofIdea:
     'The compression error is proportional to the distance of the shifts from the gradients, so it vanishes at the ' +
     'optimum. A step contracts the distance to $x^*$ and adds a multiple of the error of the shifts. That error ' +

@@ -25,7 +25,7 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*G^2 + 4*(eta*L*G)^2*(1 - delta)/delta^2 when k >= 1',
-      standing: 'derived: docs/explanation/derivations.md#error-feedback',
+      provenance: { derived: 'docs/explanation/derivations.md#error-feedback' },
       proof: {
         lemmas: {
           memory: {
@@ -53,7 +53,7 @@ export default theorem({
     sharp: {
       claim: 'E[meanGradSquared] <= (late/2 + sqrt(plain + late^2/4))^2 when k >= 1',
       summary: 'a sharper bound, which implies the first',
-      standing: 'derived: docs/explanation/derivations.md#error-feedback',
+      provenance: { derived: 'docs/explanation/derivations.md#error-feedback' },
       attainedAt: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1 }),
       tightness: { 0.9: on(noiselessHuber(), shrink({ relativeError: 0.75 }), { eta: '0.018/L', T: 99 }) },
       mutants: {

@@ -22,7 +22,7 @@ export default theorem({
   where: { r: 'sqrt(1 - delta)', weight: 'eta/(1 - r)', start: 'Delta + weight*estimateError0' },
   symbols: { weight: '$w$ of the error of the estimates [X^2/F]', start: 'the potential at the start [F]' },
   claim: 'E[gap + weight*estimateError] <= (1 - eta*mu)^k*start',
-  standing: 'richtarik2021',
+  provenance: { published: 'richtarik2021' },
   proofIdea:
     'The descent lemma gains the squared gradient and a multiple of the squared step, and loses the error of the ' +
     'estimates. Compression contracts that error, and a step adds to it a multiple of the squared step. By the PL ' +

@@ -37,8 +37,10 @@ export default theorem({
     q: 'what k steps leave of a distance',
   },
   claim: 'E[|∇f(x_k)|^2] = sigma^2/30*((1 - q)^2 + 26*gamma*(1 - q^2)/(2 - gamma))',
-  standing:
-    'derived: The compressed noise takes the values sigma sqrt(3/10) times (2, 0), (0, 1) and (-2, 0). Its squared mean is sigma^2/30 and its variance 26 sigma^2/30. Insert these into the linear recursion for x.',
+  provenance: {
+    derived:
+      'The compressed noise takes the values sigma sqrt(3/10) times (2, 0), (0, 1) and (-2, 0). Its squared mean is sigma^2/30 and its variance 26 sigma^2/30. Insert these into the linear recursion for x.',
+  },
   proofIdea:
     'The noise has mean 0, but its largest entry alone has not. Each step moves a fraction $\\gamma$ of the way to ' +
     'where the gradient cancels that mean.',

@@ -39,8 +39,10 @@ export default theorem({
   claims: {
     contraction: {
       claim: 'e <= (1 - r/min(m, n))*|G|_F^2',
-      standing:
-        'derived: The r largest of the min(m, n) squared singular values carry at least the fraction r/min(m, n) of their sum, and the error is the sum of the others.',
+      provenance: {
+        derived:
+          'The r largest of the min(m, n) squared singular values carry at least the fraction r/min(m, n) of their sum, and the error is the sum of the others.',
+      },
       attainedAt: equalSingularValues,
       mutants: {
         '(1 - (r + 1)/min(m, n))*|G|_F^2': 'claims the bound of rank r + 1',
@@ -57,7 +59,7 @@ export default theorem({
     },
     best: {
       claim: "|G - U*V'|_F^2 >= e",
-      standing: 'eckart1936',
+      provenance: { published: 'eckart1936' },
       scale: '|G|_F^2',
       summary: 'no matrix of rank r does better (Eckart and Young)',
       attainedAt: equalSingularValues,

@@ -38,7 +38,7 @@ export default theorem({
   claims: {
     majority: {
       claim: 'P <= 1/(sqrt(M)*S)',
-      standing: 'bernstein2018',
+      provenance: { published: 'bernstein2018' },
       tightness: { 0.28: uniformNoise(0.129, 50) },
       mutants: {
         '1/(M*S)': 'claims an error probability of order 1/M instead of 1/sqrt(M)',
@@ -53,7 +53,7 @@ export default theorem({
     },
     one: {
       claim: 'p <= (2/(9*S^2) if S > 2/sqrt(3) else 1/2 - S/(2*sqrt(3)))',
-      standing: 'bernstein2018',
+      provenance: { published: 'bernstein2018' },
       summary: 'since one worker errs with a probability below 1/2',
       attainedAt: [uniformNoise(1, 0), on({ a: [0.0001, 3], w: [1, 0.5], g: 2, m: 0 })],
       mutants: {

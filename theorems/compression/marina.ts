@@ -27,7 +27,7 @@ export default theorem({
     h: 'step size as a fraction of its limit',
   },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
-  standing: 'gorbunov2021',
+  provenance: { published: 'gorbunov2021' },
   proof: {
     from: 1,
     invariant:

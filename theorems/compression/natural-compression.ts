@@ -20,7 +20,7 @@ export default theorem({
     p: 'the probability of twice that, which keeps the mean',
   },
   claim: 'sum_i (p_i*(2*b_i - |x_i|)^2 + (1 - p_i)*(|x_i| - b_i)^2) <= |x|^2/8',
-  standing: 'horvath2019',
+  provenance: { published: 'horvath2019' },
   proofIdea:
     'An entry $b(1 + u)$ is rounded to $b$ or $2b$, with the variance $b^2 u(1 - u)$. Over its square that is ' +
     'largest at $u = 1/3$, where it is $1/8$.',

@@ -21,7 +21,7 @@ export default theorem({
   when: '|x| > 0',
   symbols: { d: 'number of entries', x: 'any vector', s: 'levels' },
   claim: 'sum_i min(1, s*|x_i|/|x|) <= min(d, s*sqrt(d))',
-  standing: 'derived: Use |x|_1 <= sqrt(d) |x|.',
+  provenance: { derived: 'Use |x|_1 <= sqrt(d) |x|.' },
   proofIdea: 'An entry is sent with probability at most $s|x_i|/\\|x\\|$. And $\\|x\\|_1 \\le \\sqrt{d}\\,\\|x\\|$.',
   attainedAt: [allOnes(16, 2), allOnes(100, 1), allOnes(4, 5)],
   mutants: {

@@ -28,14 +28,16 @@ export default theorem({
   claims: {
     published: {
       claim: 'variance <= min(d/s^2, sqrt(d)/s)',
-      standing: 'alistarh2017',
+      provenance: { published: 'alistarh2017' },
       tightness: { 0.92: allOnes(200, 1) },
     },
     sharp: {
       claim: 'variance <= min(d/(4*s^2), sqrt(d)/s)',
       summary: 'the first term improves by a factor 4',
-      standing:
-        'derived: Use p (1 - p) <= 1/4 for the first term. For the second, p_i <= s |x_i|/|x| and |x|_1 <= sqrt(d) |x|.',
+      provenance: {
+        derived:
+          'Use p (1 - p) <= 1/4 for the first term. For the second, p_i <= s |x_i|/|x| and |x|_1 <= sqrt(d) |x|.',
+      },
       attainedAt: allOnes(4, 1),
       tightness: { 0.92: allOnes(200, 1) },
       mutants: {

@@ -18,8 +18,10 @@ export default theorem({
   testRanges: { T: '1..6', h: '(0, 3]' },
   symbols: { n: 'entries' },
   claim: 'E[|x - x*|^2] >= |y - x*|^2 when mod(k, n) == 0',
-  standing:
-    'derived: In n rounds, the second moment of a coordinate with curvature h is multiplied by (1 + ((1 - eta h)^2 - 1)/n)^n. By Bernoulli’s inequality this is at least (1 - eta h)^2.',
+  provenance: {
+    derived:
+      'In n rounds, the second moment of a coordinate with curvature h is multiplied by (1 + ((1 - eta h)^2 - 1)/n)^n. By Bernoulli’s inequality this is at least (1 - eta h)^2.',
+  },
   proofIdea:
     'A full step leaves the fraction $a = (1 - \\eta h)^2$ of a squared entry, a random one $1 - (1 - a)/n$ on ' +
     'average. By Bernoulli’s inequality the power $n$ of that is at least $a$.',

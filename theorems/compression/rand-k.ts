@@ -21,7 +21,7 @@ export default theorem({
   claims: {
     enlarged: {
       claim: 'E[|d/k*y - x|^2] = (d/k - 1)*|x|^2',
-      standing: 'wangni2018',
+      provenance: { published: 'wangni2018' },
       scale: 'd/k*|x|^2',
       mutants: {
         'd/k*|x|^2': 'uses the second moment instead of the variance',
@@ -31,7 +31,7 @@ export default theorem({
     },
     plain: {
       claim: 'E[|y - x|^2] = (1 - k/d)*|x|^2',
-      standing: 'stich2018',
+      provenance: { published: 'stich2018' },
       scale: '|x|^2',
       summary: 'not enlarged, it is a contraction',
       mutants: { '(1 - k/d)^2*|x|^2': 'squares the contraction factor' },

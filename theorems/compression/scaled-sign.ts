@@ -16,7 +16,7 @@ export default theorem({
   claims: {
     error: {
       claim: '|x - q|^2 = |x|^2 - |x|_1^2/d',
-      standing: 'karimireddy2019',
+      provenance: { published: 'karimireddy2019' },
       scale: '|x|^2',
       mutants: {
         '|x|^2 - |x|_1^2/d^2': 'divides by d^2 instead of d',
@@ -26,14 +26,14 @@ export default theorem({
     },
     worst: {
       claim: '|x - q|^2 <= (1 - 1/d)*|x|^2',
-      standing: 'karimireddy2019',
+      provenance: { published: 'karimireddy2019' },
       summary: 'so error feedback can take it for any vector',
       tightness: { 0.99: on({ x: [3, 0.002, 0.002, 0.002], c: 1, s: [1, 1, 1, 1] }) },
       mutants: { '|x|^2/2': 'claims the contraction factor 1/2 in every dimension' },
     },
     best: {
       claim: '|x - q|^2 <= |x - c*s|^2',
-      standing: 'rastegari2016, Section 3.1',
+      provenance: { published: 'rastegari2016, Section 3.1' },
       summary: 'no other signs and no other scale do better',
       attainedAt: on({ x: [3, 1], c: 2, s: [1, 1] }),
       mutants: { '0.9*|x - c*s|^2': 'claims an error 10% below the error of every scaled sign vector' },

@@ -19,7 +19,7 @@ export default theorem({
   claims: {
     loss: {
       claim: 'f(x) >= eps*(x0_1 + x0_2) when min_{j<=k} abs(x_{j,1} - x_{j,2}) > 0',
-      standing: 'derived: By the second claim, x_1 + x_2 keeps its initial value.',
+      provenance: { derived: 'By the second claim, x_1 + x_2 keeps its initial value.' },
       tightness: { 0.98: on({ eps: 0.5, gamma: 0.013, x0: [2, 1], T: 50 }) },
       without: {
         'eps < 1': {
@@ -30,7 +30,7 @@ export default theorem({
     },
     line: {
       claim: 'x_1 + x_2 = x0_1 + x0_2 when min_{j<=k} abs(x_{j,1} - x_{j,2}) > 0',
-      standing: 'karimireddy2019',
+      provenance: { published: 'karimireddy2019' },
       mutants: { 'x0_1 + x0_2 - 2*gamma*k': 'claims that both coordinates decrease in every iteration' },
     },
   },

@@ -14,7 +14,7 @@ export default theorem({
   testRanges: { T: '1..4', m: '3..6', gamma: '[0.01, 1]' },
   symbols: { m: 'size of the rare gradient', gamma: '$\\gamma$ step size' },
   claim: 'E[f(x)] = gamma*k*(m - 2)/m^2',
-  standing: 'derived: The expected sign is (2 - m)/m, so each step increases E[x] by gamma (m - 2)/m.',
+  provenance: { derived: 'The expected sign is (2 - m)/m, so each step increases E[x] by gamma (m - 2)/m.' },
   samplingBound: '-gamma*k/m <= f(x) <= gamma*k/m',
   proofIdea:
     'The sign forgets that the rare gradient is large. Of $m$ steps $m - 1$ go uphill and one down, on a slope of ' +

@@ -28,7 +28,7 @@ export default theorem({
   claims: {
     error: {
       claim: 'error = M*|x|_1 - |x|^2',
-      standing: 'derived: Entry i has the second moment M |x_i| and the mean x_i.',
+      provenance: { derived: 'Entry i has the second moment M |x_i| and the mean x_i.' },
       scale: '|x|^2',
       mutants: {
         'M*|x|_1': 'uses the second moment instead of the variance',
@@ -37,7 +37,7 @@ export default theorem({
     },
     worst: {
       claim: 'error <= (sqrt(d) - 1)/2*|x|^2',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       scale: '|x|^2',
       attainedAt: [worstCaseVector(4), worstCaseVector(9)],
       mutants: { '(sqrt(d) - 1)/4*|x|^2': 'half the bound' },

@@ -16,7 +16,7 @@ export default theorem({
   where: { r_i: 'sum_j (1 if |x_j| > |x_i| or |x_j| = |x_i| and j <= i else 0)', y_i: 'x_i if r_i <= k else 0' },
   symbols: { x: 'any vector', k: 'entries that are kept', r: 'ranks of the entries by size', y: 'what is sent' },
   claim: '|x - y|^2 <= (1 - k/d)*|x|^2',
-  standing: 'stich2018',
+  provenance: { published: 'stich2018' },
   proofIdea:
     'Keeping $k$ entries at random loses the fraction $1 - k/d$ on average. Keeping the largest loses no more.',
 

@@ -31,7 +31,7 @@ export default theorem({
     x: 'the model',
   },
   claim: 'x_k = (1 + 11*gamma/6)^k*x_0',
-  standing: 'beznosikov2020',
+  provenance: { published: 'beznosikov2020' },
   proofIdea:
     'On the diagonal, the largest entry of each worker’s gradient has the sign opposite to the other two. The mean ' +
     'of the messages points along the diagonal again, the wrong way.',

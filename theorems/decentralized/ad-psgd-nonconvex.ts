@@ -31,8 +31,10 @@ export default theorem({
   where: ['eta > 0'],
   when: 'rho < 1',
   claim: 'E[meanGradSquared] <= 2*n*Delta/(eta*k) + eta*L*G^2/n + n*(2*eta*L*G/(1 - rho))^2 when k >= 1',
-  standing:
-    'derived: In mean square, one mixing step contracts the deviation of the nodes from their mean x by 1 - (1 - rho)/n, and a gradient step adds at most eta G to its norm. So E sum_i |x_i - x|^2 <= (2 n eta G/(1 - rho))^2. The mean x takes SGD steps of size eta/n whose squared bias is at most L^2/n times that sum. Sum the descent lemma over the iterations.',
+  provenance: {
+    derived:
+      'In mean square, one mixing step contracts the deviation of the nodes from their mean x by 1 - (1 - rho)/n, and a gradient step adds at most eta G to its norm. So E sum_i |x_i - x|^2 <= (2 n eta G/(1 - rho))^2. The mean x takes SGD steps of size eta/n whose squared bias is at most L^2/n times that sum. Sum the descent lemma over the iterations.',
+  },
   proofIdea:
     'Mixing keeps the mean model, which so takes steps of SGD of size $\\eta/n$. Its gradients are taken at the ' +
     'nodes, and are wrong by $L$ times their distance from the mean. A random node’s mixing takes $(1 - \\rho)/n$ ' +

@@ -23,13 +23,15 @@ export default theorem({
     rest: 'terms of higher order',
   },
   claim: 'mean_{j<T} |∇f(x_j)|^2/sqrt(eps) <= first + rest when 16*L <= sqrt(eps*T*d)',
-  standing: 'derived: The step size is below 1/L, so the descent lemma bounds the left side by 2 sqrt(d/T) Delta.',
+  provenance: {
+    derived: 'The step size is below 1/L, so the descent lemma bounds the left side by 2 sqrt(d/T) Delta.',
+  },
   falseClaims: {
     'mean_{j<T} |∇f(x_j)|^2/sqrt(eps) <= first/sqrt(N) + rest when 16*L <= sqrt(eps*T*d)': {
       source: 'chen2022, Theorem 3',
       erratum: {
         kind: 'slip',
-        seen:
+        versionRead:
           'Proceedings of Machine Learning Research, volume 189 (ACML 2022), page 9 of the paper, and its ' +
           'supplement.',
         setting:

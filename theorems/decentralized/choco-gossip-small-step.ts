@@ -32,8 +32,10 @@ export default theorem({
     lambdaMin: '$\\lambda_n$ its smallest',
   },
   claim: 'rate = 1 - gamma*(1 - lambda2)',
-  standing:
-    'derived: Without compression an iteration multiplies by I - gamma (I - W). Its eigenvalues 1 - gamma (1 - lambda_i) are positive, so lambda_2 gives the rate.',
+  provenance: {
+    derived:
+      'Without compression an iteration multiplies by I - gamma (I - W). Its eigenvalues 1 - gamma (1 - lambda_i) are positive, so lambda_2 gives the rate.',
+  },
   proofIdea:
     'With whole messages a round multiplies the disagreement by $I - \\gamma(I - W)$, and so removes only ' +
     '$\\gamma(1 - \\lambda_2)$ of its slowest part. The step size has the square of the spectral gap, so the ' +

@@ -39,7 +39,7 @@ export default theorem({
     V: 'squared distances of the nodes from their mean, and from their public copies z_i [X^2]',
   },
   claim: 'E[V] <= (1 - s^2*delta/82)^k*V0',
-  standing: 'koloskova2019',
+  provenance: { published: 'koloskova2019' },
   proofIdea:
     'Gossip on the copies shrinks the disagreement, and adds a little of the copies’ error. Compression shrinks ' +
     'that error, and adds a little of the disagreement. For a short enough step their sum contracts.',

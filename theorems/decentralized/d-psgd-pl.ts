@@ -33,8 +33,10 @@ export default theorem({
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
   },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
-  standing:
-    'derived: The proof of decentralized/d-psgd bounds the squared consensus error by V. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
+  provenance: {
+    derived:
+      'The proof of decentralized/d-psgd bounds the squared consensus error by V. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
+  },
 
   proof: {
     assuming: ['mu <= L'],

@@ -32,8 +32,10 @@ export default theorem({
     rate: '$q$ contraction factor of the squared error',
   },
   claim: '|x - x*|^2 + mean_i |x_i - x|^2 <= rate^k*(D^2 + eta^2*rho/(1 - rho)*sigma2)',
-  standing:
-    'derived: Let w be the error after the gradient step, and u the error of the correction term. In an eigendirection of I - W with eigenvalue b > 0, an iteration is x+ = (1 - b)(w - u), u+ = b w + (1 - b) u, so x^2 + u^2 (1 - b)/b becomes (1 - b)(w^2 + u^2 (1 - b)/b), with 1 - b <= rho. For b = 0, x+ = w. Finally |w| <= (1 - eta mu)|x|, and u starts at eta times the local gradients at x*.',
+  provenance: {
+    derived:
+      'Let w be the error after the gradient step, and u the error of the correction term. In an eigendirection of I - W with eigenvalue b > 0, an iteration is x+ = (1 - b)(w - u), u+ = b w + (1 - b) u, so x^2 + u^2 (1 - b)/b becomes (1 - b)(w^2 + u^2 (1 - b)/b), with 1 - b <= rho. For b = 0, x+ = w. Finally |w| <= (1 - eta mu)|x|, and u starts at eta times the local gradients at x*.',
+  },
   proofIdea:
     'It is a gradient step on the models together with a correction, a dual variable of their agreement. In the ' +
     'right norm the step contracts the one, and gossip the other. The sum shrinks by the worse of the two factors.',

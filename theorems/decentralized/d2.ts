@@ -24,8 +24,10 @@ export default theorem({
     lambdaMin: '$\\lambda_n$ smallest eigenvalue of the mixing matrix',
   },
   claim: 'x -> x* <=> eta*h < 2 and lambdaMin*(3 - 2*eta*h) > -1',
-  standing:
-    'derived: In an eigendirection of W with eigenvalue l, the error has the characteristic polynomial p(z) = z^2 - l (2 - c) z + l (1 - c), where c = eta h. For l = 1 only the root 1 - c is excited, which requires c < 2. For |l| < 1, p(1) > 0 and |p(0)| < 1 then hold, so both roots are in the unit disk exactly if p(-1) = 1 + l (3 - 2 c) > 0.',
+  provenance: {
+    derived:
+      'In an eigendirection of W with eigenvalue l, the error has the characteristic polynomial p(z) = z^2 - l (2 - c) z + l (1 - c), where c = eta h. For l = 1 only the root 1 - c is excited, which requires c < 2. For |l| < 1, p(1) > 0 and |p(0)| < 1 then hold, so both roots are in the unit disk exactly if p(-1) = 1 + l (3 - 2 c) > 0.',
+  },
   proofIdea:
     'Along an eigenvector of the network the error follows ' +
     '$z^2 - \\lambda(2 - \\eta h)z + \\lambda(1 - \\eta h) = 0$. A root passes $-1$ where ' +

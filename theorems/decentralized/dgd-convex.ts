@@ -21,7 +21,7 @@ export default theorem({
   when: 'rho < 1',
   symbols: { c: 'step size in units of D/(G sqrt(T))', network: 'error term of the network' },
   claim: 'meanGap <= D^2/(2*eta*k) + eta*G^2/2 + network when k >= 1',
-  standing: 'derived: See the proof. The source has another network term.',
+  provenance: { derived: 'See the proof. The source has another network term.' },
 
   testRanges: { T: '1..30', c: '[0.01, 10]' },
   proof: {

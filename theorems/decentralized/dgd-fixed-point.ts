@@ -41,7 +41,7 @@ export default theorem({
   },
   where: { b: 'eta*sqrt(kappa*sigma2)/(1 - rho)' },
   claim: 'sqrt(mean_i |x_i - x*|^2) <= (1 - eta*mu)^k*(D + b) + b',
-  standing: 'derived: docs/explanation/derivations.md#the-fixed-point-of-decentralized-gradient-descent',
+  provenance: { derived: 'docs/explanation/derivations.md#the-fixed-point-of-decentralized-gradient-descent' },
   proofIdea:
     'A step contracts by $1 - \\eta\\mu$, so the nodes tend to a fixed point. There the pull of the neighbors ' +
     'cancels each node’s own gradient, which keeps them within $\\eta\\sigma_\\star/(1 - \\rho)$ of their mean. The ' +

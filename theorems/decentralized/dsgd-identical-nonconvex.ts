@@ -20,7 +20,7 @@ export default theorem({
   testRanges: { T: '1..12' },
   claim: `E[1/T*sum_{k=0}^{T-1} |∇f(u_k)|^2]
     <= 2*(f(u_0) - f*)/(eta*T) + eta*L*sigma^2/m + 2*eta^2*L^2*sigma^2*zeta^2/(1 - zeta^2)`,
-  standing: 'wang2021cooperative, Theorem 1',
+  provenance: { published: 'wang2021cooperative, Theorem 1' },
   symbols: { zeta: '$\\zeta$ second largest absolute eigenvalue of the mixing matrix', u: 'mean of the nodes' },
   proofIdea:
     'The mean of the nodes takes a step of SGD with $m$ samples, at points that differ from it by the consensus ' +

@@ -34,8 +34,7 @@ export default theorem({
     drift: 'error from the disagreement of the nodes',
   },
   claim: 'E[meanGradSquared] <= 4*Delta/(eta*k) + 2*eta*L*sigma2/n + drift when k >= 1',
-  standing: 'wang2021cooperative, Theorem 2',
-  seen: 'JMLR 22',
+  provenance: { published: 'wang2021cooperative, Theorem 2', versionRead: 'JMLR 22' },
 
   proofIdea:
     'The average iterate takes SGD steps whose bias is bounded by the consensus error. Gossip contracts that error, ' +

@@ -42,22 +42,26 @@ export default theorem({
     residuals: {
       claim:
         'mean_{j<k} (eta^2*nodeGradSquared_j + (1 - rho)/2*mean_i |x_{i,j} - x_j|^2) <= V/((1 - c)*k) when k >= 1 and c < 1',
-      standing:
-        'derived: Let B = (I - W)/2, let x and y be the primal and dual errors, and q the gradient errors times eta. Then x+ = (I - B) x - q - y and y+ = y + B x+, so |x|^2 + <y, B^-1 y> decreases by at least <x, B x> + 2 <q, x> - <q, (I - B)^-1 q>. Cocoercivity, |q|^2 <= eta L <q, x>, bounds this from below by <x, B x> + 2 (1 - c) <q, x>, and 2 <q, x> >= |q|^2. Sum over the iterations; the potential starts below n V.',
+      provenance: {
+        derived:
+          'Let B = (I - W)/2, let x and y be the primal and dual errors, and q the gradient errors times eta. Then x+ = (I - B) x - q - y and y+ = y + B x+, so |x|^2 + <y, B^-1 y> decreases by at least <x, B x> + 2 <q, x> - <q, (I - B)^-1 q>. Cocoercivity, |q|^2 <= eta L <q, x>, bounds this from below by <x, B x> + 2 (1 - c) <q, x>, and 2 <q, x> >= |q|^2. Sum over the iterations; the potential starts below n V.',
+      },
       mutants: { 'V/((1 - c)*k^2)': 'claims the rate O(1/k^2)' },
     },
     gap: {
       claim: 'meanGap <= max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k when k >= 1 and c < 1',
       summary: 'the optimality gap of the average iterate',
-      standing:
-        'derived: By smoothness and convexity, the gap at the average is at most the mean of <∇f_i(x_i) - ∇f_i(x*), x_i - x*> + L |x_i - x|^2. The decrease of the potential in the first claim bounds both terms.',
+      provenance: {
+        derived:
+          'By smoothness and convexity, the gap at the average is at most the mean of <∇f_i(x_i) - ∇f_i(x*), x_i - x*> + L |x_i - x|^2. The decrease of the potential in the first claim bounds both terms.',
+      },
       tightness: { 0.47: on(identicalNodes(), { eta: '0.04*(5 + 3*lambdaMin)/(4*L)', T: 80 }) },
       mutants: { 'max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k^2': 'claims the rate O(1/k^2)' },
     },
     disagreement: {
       claim: 'mean_{j<k} mean_i |x_{i,j} - x_j|^2 <= 2*V/((1 - rho)*k) when k >= 1 and c < 1',
       summary: 'the consensus error',
-      standing: 'derived: Keep only the term <x, B x> in the decrease of the potential of the first claim.',
+      provenance: { derived: 'Keep only the term <x, B x> in the decrease of the potential of the first claim.' },
       mutants: {
         '2*D^2/((1 - rho)*k)': {
           counterexample: on(heterogeneousNodes(), { eta: '0.48*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
@@ -68,7 +72,7 @@ export default theorem({
     'larger steps': {
       claim: 'errors <= L*V/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k) when k >= 1',
       summary: 'the local gradients converge for all step sizes below the stability limit',
-      standing: 'conjectured: the constants',
+      provenance: { conjectured: 'the constants' },
       tightness: { 0.9: on(identicalNodes(), pair({ weight: 0.1 }), { eta: '0.02*(5 + 3*lambdaMin)/(4*L)', T: 400 }) },
       mutants: {
         'L*D^2/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k)': {

@@ -27,8 +27,10 @@ export default theorem({
   symbols: { q: 'rate with momentum' },
   where: { q: 'rho/(1 + sqrt(1 - rho^2))' },
   claim: 'consensus <= 2*q^k/(1 + q^(2*k))*consensus0',
-  standing:
-    'derived: After k rounds the error is multiplied by T_k(W/rho)/T_k(1/rho), where T_k is the Chebyshev polynomial. It is at most 1 on [-1, 1], and T_k(1/rho) = (q^k + q^-k)/2.',
+  provenance: {
+    derived:
+      'After k rounds the error is multiplied by T_k(W/rho)/T_k(1/rho), where T_k is the Chebyshev polynomial. It is at most 1 on [-1, 1], and T_k(1/rho) = (q^k + q^-k)/2.',
+  },
   proofIdea:
     'After $k$ rounds the disagreement is a polynomial of the network times the first one. Of those with the value ' +
     '1 at 1, Chebyshev’s is the smallest on $[-\\rho, \\rho]$.',

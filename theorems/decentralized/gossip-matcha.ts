@@ -61,16 +61,20 @@ export default theorem({
   claims: {
     bound: {
       claim: '|M - J|_2 <= r^2 + 2*alpha^2*|V|_2',
-      standing:
-        'derived: Subtract J from the second claim and apply the triangle inequality; the first term is (I - alpha A - J)^2, which has norm r^2.',
+      provenance: {
+        derived:
+          'Subtract J from the second claim and apply the triangle inequality; the first term is (I - alpha A - J)^2, which has norm r^2.',
+      },
       attainedAt: ringOfFive(1),
       mutants: { 'r^2': 'omits the variance term' },
     },
     exact: {
       claim: 'M = (I - alpha*A)^2 + 2*alpha^2*V',
       summary: 'the exact second moment',
-      standing:
-        'derived: The B_l are independent with variance p_l (1 - p_l), and the Laplacian of a matching satisfies L_l^2 = 2 L_l.',
+      provenance: {
+        derived:
+          'The B_l are independent with variance p_l (1 - p_l), and the Laplacian of a matching satisfies L_l^2 = 2 L_l.',
+      },
       mutants: { 'M = (I - alpha*A)^2 + alpha^2*V': 'half the variance term' },
       without: {
         'independent matchings': {
@@ -83,8 +87,10 @@ export default theorem({
     consensus: {
       claim: 'tr(S_k) <= |M - J|_2^k*tr(S_0)',
       summary: 'the expected squared consensus error after k rounds',
-      standing:
-        'derived: A round maps a deviation e with J e = 0 to W e. Given e, its expected squared norm is <e, (M - J) e>.',
+      provenance: {
+        derived:
+          'A round maps a deviation e with J e = 0 to W e. Given e, its expected squared norm is <e, (M - J) e>.',
+      },
       mutants: { '|M - J|_2^(2*k)*tr(S_0)': 'twice the rate' },
     },
   },

@@ -24,7 +24,7 @@ export default theorem({
     x: 'what the nodes hold',
   },
   claim: 'x_m = (mean_i z_i)*1_n when n == 2^m',
-  standing: 'ying2021',
+  provenance: { published: 'ying2021' },
   scale: '10',
   proofIdea:
     'Rounds commute, so let the shortest distance come first. After round $j$ each node holds the mean of $2^j$ ' +

@@ -44,14 +44,14 @@ export default theorem({
   claims: {
     any: {
       claim: 'sum_{i<=n} sum_{j<=n} p_ij*|W_ij*x - m|^2 <= lambda_2(M)*|x - m|^2',
-      standing: 'boyd2006',
+      provenance: { published: 'boyd2006' },
       scale: '|x|^2',
       attainedAt: cosineValues(6, true),
       mutants: { 'lambda_2(M)^2*|x - m|^2': 'squares the contraction factor' },
     },
     best: {
       claim: 'lambda_2(M) >= 1 - 1/(n - 1)',
-      standing: 'boyd2006',
+      provenance: { published: 'boyd2006' },
       summary: 'no network beats the complete one',
       attainedAt: cosineValues(6, true),
       mutants: { '1 - 1/n': 'replaces n - 1 by n in the lower bound' },

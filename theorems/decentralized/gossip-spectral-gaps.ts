@@ -43,8 +43,10 @@ export default theorem({
   claims: {
     torus: {
       claim: 'torus = 1 - 2*(1 - cos(2*pi/a))/(2*D + 1) when a >= 3',
-      standing:
-        'derived: W is I minus the Laplacian over 2 D + 1. The eigenvalues of the Laplacian are the sums of D numbers 2 - 2 cos(2 pi j/a), so the right side is the second largest eigenvalue of W. For a >= 4 it is at least (2 D - 1)/(2 D + 1), and no eigenvalue is below minus that. For a = 3 the torus is the Hamming graph.',
+      provenance: {
+        derived:
+          'W is I minus the Laplacian over 2 D + 1. The eigenvalues of the Laplacian are the sums of D numbers 2 - 2 cos(2 pi j/a), so the right side is the second largest eigenvalue of W. For a >= 4 it is at least (2 D - 1)/(2 D + 1), and no eigenvalue is below minus that. For a = 3 the torus is the Hamming graph.',
+      },
       scale: '1',
       mutants: {
         '1 - 2*D*(1 - cos(2*pi/a))/(2*D + 1)': 'multiplies the spectral gap by the dimension D',
@@ -53,16 +55,19 @@ export default theorem({
     },
     hamming: {
       claim: 'hamming = 1 - a/(D*(a - 1) + 1)',
-      standing:
-        'derived: The Laplacian of a product of D complete graphs has the eigenvalues j a for j = 0, ..., D, and each weight is w = 1/(D (a - 1) + 1). So apart from a single 1, the eigenvalues of W range from -(D - 1) w to 1 - a w = (D - 1)(a - 1) w.',
+      provenance: {
+        derived:
+          'The Laplacian of a product of D complete graphs has the eigenvalues j a for j = 0, ..., D, and each weight is w = 1/(D (a - 1) + 1). So apart from a single 1, the eigenvalues of W range from -(D - 1) w to 1 - a w = (D - 1)(a - 1) w.',
+      },
       scale: '1',
       summary: 'a hypercube takes of the order log(n) rounds, a complete graph one',
       mutants: { '1 - 1/D': 'claims the spectral gap 1/D, the limit for large a' },
     },
     star: {
       claim: 'star = 1 - 1/n when n >= 3',
-      standing:
-        'derived: Each weight is 1/n, and the Laplacian of a star has the eigenvalues 0, n and, n - 2 times, 1.',
+      provenance: {
+        derived: 'Each weight is 1/n, and the Laplacian of a star has the eigenvalues 0, n and, n - 2 times, 1.',
+      },
       summary: 'a star takes of the order n rounds',
       mutants: { '1/n': 'confuses the spectral gap with the mixing rate' },
     },

@@ -35,7 +35,7 @@ export default theorem({
   claims: {
     even: {
       claim: 'rate = 1 - 2/(1 + m) when mod(n, 2) == 0',
-      standing: 'ying2021',
+      provenance: { published: 'ying2021' },
       scale: '1',
       mutants: {
         '1 - 1/(1 + m)': 'halves the spectral gap',
@@ -53,7 +53,7 @@ export default theorem({
     },
     all: {
       claim: 'rate <= 1 - 2/(1 + m)',
-      standing: 'ying2021',
+      provenance: { published: 'ying2021' },
       attainedAt: exponentialGraph({ n: 12 }),
       mutants: { '1 - 2.5/(1 + m)': 'claims a spectral gap that is 25% larger' },
     },

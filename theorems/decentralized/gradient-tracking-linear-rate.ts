@@ -21,8 +21,10 @@ export default theorem({
     zeta: '$\\zeta$ heterogeneity of the gradients at the initial point [F/X]',
   },
   claim: 'dist <= (1 - eta*mu/2)^k*(D + mu*zeta/(2*L^2))',
-  standing:
-    'derived: Let X and Y be the root mean square deviations of the iterates and of the gradient estimates from their means, and d = |x - x*|. Then X+ <= rho X + eta Y, d+ <= (1 - eta mu) d + eta L X, and Y+ <= (rho + eta L) Y + L (2 + eta L) X + eta L^2 d. Comparing coefficients shows that d + p X + q Y, with p = 5 (mu/L + eta L)/(4 (1 - rho)) and q = mu/(2 L^2), contracts by 1 - eta mu/2. Initially X = 0 and Y = zeta.',
+  provenance: {
+    derived:
+      'Let X and Y be the root mean square deviations of the iterates and of the gradient estimates from their means, and d = |x - x*|. Then X+ <= rho X + eta Y, d+ <= (1 - eta mu) d + eta L X, and Y+ <= (rho + eta L) Y + L (2 + eta L) X + eta L^2 d. Comparing coefficients shows that d + p X + q Y, with p = 5 (mu/L + eta L)/(4 (1 - rho)) and q = mu/(2 L^2), contracts by 1 - eta mu/2. Initially X = 0 and Y = zeta.',
+  },
   proofIdea:
     'Three errors feed each other: that of the mean model, the disagreement of the models, and that of the tracked ' +
     'gradients. Each contracts, and takes from the others in proportion to the step. For short steps a weighted sum ' +

@@ -22,8 +22,10 @@ export default theorem({
   },
   where: { limit: '(1 + lambdaMin)^2/2' },
   claim: 'x -> x* <=> eta*h < limit',
-  standing:
-    'derived: In an eigendirection of W with eigenvalue l < 1, the characteristic polynomial is p(z) = (z - l)^2 + eta h (z - 1). Its roots are real and below 1, so they are in the unit disk exactly if p(-1) = (1 + l)^2 - 2 eta h > 0. The average follows gradient descent.',
+  provenance: {
+    derived:
+      'In an eigendirection of W with eigenvalue l < 1, the characteristic polynomial is p(z) = (z - l)^2 + eta h (z - 1). Its roots are real and below 1, so they are in the unit disk exactly if p(-1) = (1 + l)^2 - 2 eta h > 0. The average follows gradient descent.',
+  },
   proofIdea:
     'Along an eigenvector of the network the error follows $(z - \\lambda)^2 + \\eta h(z - 1) = 0$. A root passes ' +
     '$-1$ at $\\eta h = (1 + \\lambda)^2/2$.',

@@ -45,7 +45,7 @@ export default theorem({
     rate: {
       claim:
         'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(sigma2/p + 4*zeta2/p^2) when k >= 1 and eta*L <= p/4',
-      standing: 'derived: See the proof. The source has other constants.',
+      provenance: { derived: 'See the proof. The source has other constants.' },
       proof: {
         state: ['x = mean_i x_i'],
         lemmas: {
@@ -80,8 +80,10 @@ export default theorem({
     sharp: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2 when k >= 1',
       summary: 'a sharper bound, for step sizes up to (1 - q)/L',
-      standing:
-        'derived: The argument of docs/explanation/derivations.md#decentralized-sgd uses W only through its contraction in mean square, which is q here, because the rounds are independent of the iterates and the noise.',
+      provenance: {
+        derived:
+          'The argument of docs/explanation/derivations.md#decentralized-sgd uses W only through its contraction in mean square, which is q here, because the rounds are independent of the iterates and the noise.',
+      },
       tightness: { 0.5: identicalNodes() },
       mutants: { 'Delta/(2*eta*k) + eta*L*sigma2/n + (L*R)^2': 'a quarter of the first term' },
     },

@@ -41,15 +41,17 @@ export default theorem({
     linear: {
       claim: 'error <= max(1 - eta*mu*(2 - eta*L), (1 + rho)/2)^k*V',
       assumes: ['strongly-convex(mu)@each'],
-      standing:
-        'derived: Let w be the error after the gradient step, and u the error of the correction term. In an eigendirection of (I - W)/2 with eigenvalue b > 0, x+ = (1 - b)(w - u) and u+ = b w + (1 - b) u, so x^2 + u^2 (1 - b)/b becomes (1 - b)(w^2 + u^2 (1 - b)/b), with 1 - b <= (1 + rho)/2. For b = 0, x+ = w. By cocoercivity |w|^2 <= (1 - eta mu (2 - eta L))|x|^2, and the potential starts below n V.',
+      provenance: {
+        derived:
+          'Let w be the error after the gradient step, and u the error of the correction term. In an eigendirection of (I - W)/2 with eigenvalue b > 0, x+ = (1 - b)(w - u) and u+ = b w + (1 - b) u, so x^2 + u^2 (1 - b)/b becomes (1 - b)(w^2 + u^2 (1 - b)/b), with 1 - b <= (1 + rho)/2. For b = 0, x+ = w. By cocoercivity |w|^2 <= (1 - eta mu (2 - eta L))|x|^2, and the potential starts below n V.',
+      },
       attainedAt: identicalNodes(),
     },
     sharp: {
       claim: 'error <= max((1 - eta*mu)^2, (1 - eta*L)^2, (1 + rho)/2)^k*V',
       assumes: ['strongly-convex(mu)@each'],
       summary: 'with the exact contraction factor of a gradient step',
-      standing: 'derived: As the first claim, with the exact contraction factor of a gradient step.',
+      provenance: { derived: 'As the first claim, with the exact contraction factor of a gradient step.' },
       attainedAt: identicalNodes(),
       mutants: {
         '(1 - eta*mu)^(2*k)*V': {
@@ -66,8 +68,10 @@ export default theorem({
     convex: {
       claim: 'gradientError <= V/(eta*(2/L - eta)*k) when k >= 1',
       summary: 'the rate O(1/k) without strong convexity',
-      standing:
-        'derived: By cocoercivity, the potential of the first claim decreases by eta (2/L - eta) times the squared error of the gradients. Sum over the iterations.',
+      provenance: {
+        derived:
+          'By cocoercivity, the potential of the first claim decreases by eta (2/L - eta) times the squared error of the gradients. Sum over the iterations.',
+      },
       tightness: { 0.9: on(identicalNodes(), { eta: '1.9/L', T: 40 }) },
       mutants: {
         'D^2/(eta*(2/L - eta)*k)': {

@@ -34,8 +34,10 @@ export default theorem({
     m: 'the weighted average',
   },
   claim: 'E[|u - m*v|^2] = (1/2 - 1/(4*n))*|y - m*w|^2',
-  standing:
-    'derived: The error e = y - m w sums to 0 and becomes (e + R e)/2. Since E[R] e = 0 and E|R e|^2 = (1 - 1/n)|e|^2, its expected squared norm is (2 - 1/n)|e|^2/4.',
+  provenance: {
+    derived:
+      'The error e = y - m w sums to 0 and becomes (e + R e)/2. Since E[R] e = 0 and E|R e|^2 = (1 - 1/n)|e|^2, its expected squared norm is (2 - 1/n)|e|^2/4.',
+  },
   scale: '1',
   proofIdea:
     'The errors $y_i - m w_i$ are split and sent as the values are, and their sum is 0. The halves have half of ' +

@@ -50,7 +50,7 @@ export default theorem({
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
       proof: { state, lemmas, ...nonconvexProof('B', DESCENT) },
-      standing: 'derived: docs/explanation/derivations.md#random-matchings',
+      provenance: { derived: 'docs/explanation/derivations.md#random-matchings' },
       mutants: {
         '2*Delta/(eta*k) + eta*L*sigma2/n': {
           counterexample: heterogeneous(),
@@ -75,7 +75,7 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k' },
       },
-      standing: 'derived: docs/explanation/derivations.md#random-matchings',
+      provenance: { derived: 'docs/explanation/derivations.md#random-matchings' },
       mutants: { 'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor B/(2*L)' } },
     },
     pl: {
@@ -83,7 +83,7 @@ export default theorem({
       assumes: ['pl(mu)'],
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
       proof: { state, lemmas, ...plProof('B', DESCENT) },
-      standing: 'derived: docs/explanation/derivations.md#random-matchings',
+      provenance: { derived: 'docs/explanation/derivations.md#random-matchings' },
       mutants: { '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor B/(2*mu)' } },
     },
   },

@@ -52,8 +52,10 @@ export default theorem({
       '$\\sqrt{\\frac{1}{n} \\sum_i \\|z_{i,k} - \\bar x_k\\|^2}$ root mean square distance of the models from the average iterate',
   },
   claim: 'apart <= eta*G/delta*(B/(1 - rho) - 1)',
-  standing:
-    'derived: In the norm sqrt(sum_i w_i |z_i - mean(x)|^2), every round is nonexpansive and B consecutive rounds contract by rho. A gradient step adds at most eta G sqrt(n/delta), of which the fraction rho^floor(j/B) remains after j >= 1 rounds. These fractions sum to B/(1 - rho) - 1, and removing the weights costs 1/sqrt(delta).',
+  provenance: {
+    derived:
+      'In the norm sqrt(sum_i w_i |z_i - mean(x)|^2), every round is nonexpansive and B consecutive rounds contract by rho. A gradient step adds at most eta G sqrt(n/delta), of which the fraction rho^floor(j/B) remains after j >= 1 rounds. These fractions sum to B/(1 - rho) - 1, and removing the weights costs 1/sqrt(delta).',
+  },
   scale: 'eta*G',
   proofIdea:
     'Sharing out makes each new model a mean of old ones, so it never raises ' +

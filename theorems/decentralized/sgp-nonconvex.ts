@@ -72,8 +72,10 @@ export default theorem({
       '$\\frac{1}{T} \\sum_{j<T} \\|\\nabla f(\\bar x_j)\\|^2$ mean squared gradient at the mean of the nodes [F^2/X^2]',
   },
   claim: 'E[squared] <= 2*Delta/(eta*T) + eta*L*sigma^2/M + (eta*L*S/delta)^2*(G^2 + sigma^2)',
-  standing:
-    'derived: The average of x takes SGD steps with variance sigma^2/M, whose squared bias is at most L^2 times the consensus error. By decentralized/sgp-mean-dynamics and the Minkowski inequality, that error is at most (eta S/delta)^2 (G^2 + sigma^2) in expectation. Sum the descent lemma with eta <= 1/L.',
+  provenance: {
+    derived:
+      'The average of x takes SGD steps with variance sigma^2/M, whose squared bias is at most L^2 times the consensus error. By decentralized/sgp-mean-dynamics and the Minkowski inequality, that error is at most (eta S/delta)^2 (G^2 + sigma^2) in expectation. Sum the descent lemma with eta <= 1/L.',
+  },
   samplingBound: '0 <= squared <= G^2',
   proofIdea:
     'Mixing preserves the sum, so the mean of the nodes takes steps of SGD with the variance $\\sigma^2/M$. Its ' +

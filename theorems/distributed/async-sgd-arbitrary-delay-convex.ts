@@ -28,8 +28,10 @@ export default theorem({
     G: 'bound on the root mean square of a stochastic gradient [F/X]',
   },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*G^2*(2*M - 1 + (M - 1)^2/k)/2 when k >= 1',
-  standing:
-    'derived: Let y_k be x_k after also applying the M - 1 pending gradients at earlier models. Then y_{k+1} = y_k - eta g(x_k), E|y_k - x_k| <= (M - 1) eta G, and E|y_0 - x*|^2 <= D^2 + ((M - 1) eta G)^2 by convexity. Each iteration therefore decreases E|y - x*|^2 by at least 2 eta E[gap] - (2 M - 1)(eta G)^2. Sum over the iterations.',
+  provenance: {
+    derived:
+      'Let y_k be x_k after also applying the M - 1 pending gradients at earlier models. Then y_{k+1} = y_k - eta g(x_k), E|y_k - x_k| <= (M - 1) eta G, and E|y_0 - x*|^2 <= D^2 + ((M - 1) eta G)^2 by convexity. Each iteration therefore decreases E|y - x*|^2 by at least 2 eta E[gap] - (2 M - 1)(eta G)^2. Sum over the iterations.',
+  },
   proofIdea:
     'Follow the point at which every gradient is applied as soon as its work begins: it takes plain steps of SGD. ' +
     'The real point lacks at most one gradient of each other worker, however old. So the two are never more than ' +

@@ -17,8 +17,7 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[f(mean_{j<=k} x_j) - f*] <= D^2/(eta*(k + 1)) + (1 + sqrt(2))*eta*sigma2',
-      standing: 'feyzmahdavian2023, Theorem 14',
-      seen: 'JMLR 24',
+      provenance: { published: 'feyzmahdavian2023, Theorem 14', versionRead: 'JMLR 24' },
       mutants: {
         'D^2/(eta*(k + 1))': { counterexample: parabola(0.01, 1, { tau: 0, T: 1 }), reason: 'omits the noise term' },
         'L*D^2/(k + 1) + (1 + sqrt(2))*eta*sigma2': {

@@ -16,8 +16,10 @@ export default theorem({
   claims: {
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2*(1 + 2*eta*L*M) when k >= 1',
-      standing:
-        'derived: Let V be the mean of |z_i - x|^2. A step resets one term of V, so V contracts by 1 - 1/(2 M), up to terms in the step. Add eta L^2 M V to the gap in the descent lemma.',
+      provenance: {
+        derived:
+          'Let V be the mean of |z_i - x|^2. A step resets one term of V, so V contracts by 1 - 1/(2 M), up to terms in the step. Add eta L^2 M V to the gap in the descent lemma.',
+      },
       proof: {
         invariant:
           'gap + eta*L^2*M*mean_i |z_i - x|^2 + eta/2*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*eta^2*L*sigma2*(1 + 2*eta*L*M)/2',
@@ -40,7 +42,9 @@ export default theorem({
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2*(1 + 2*eta*L*M)/2 when k >= 1',
       assumes: ['convex', 'minimizer'],
       summary: 'the mean gap on convex losses',
-      standing: 'derived: With V as in the first claim, add 2 eta L M V to the squared distance from the minimizer.',
+      provenance: {
+        derived: 'With V as in the first claim, add 2 eta L M V to the squared distance from the minimizer.',
+      },
       proof: {
         invariant:
           '|x - x*|^2 + 2*eta*L*M*(mean_i |z_i - x|^2) + 2*eta*sum_{j<k} (f(x_j) - f*) <= D^2 + k*eta^2*sigma2*(1 + 2*eta*L*M)',
@@ -57,7 +61,9 @@ export default theorem({
       claim: 'E[gap] <= (1 - eta*mu)^k*Delta + eta*L*sigma2*(1 + 4*eta*L*M)/(2*mu)',
       assumes: ['pl(mu)'],
       summary: 'a linear rate to a floor under the PL inequality',
-      standing: 'derived: With V as in the first claim, gap + 2 eta L^2 M V contracts by 1 - eta mu, up to the noise.',
+      provenance: {
+        derived: 'With V as in the first claim, gap + 2 eta L^2 M V contracts by 1 - eta mu, up to the noise.',
+      },
       proof: {
         assuming: ['mu <= L'],
         invariant: 'gap + 2*eta*L^2*M*mean_i |z_i - x|^2 <= (1 - eta*mu)^k*Delta + eta*L*sigma2*(1 + 4*eta*L*M)/(2*mu)',

@@ -17,8 +17,7 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[|x - x*|^2] <= exp(-eta*mu*k/2)*D^2 + 2*eta*sigma2/mu',
-      standing: 'feyzmahdavian2023, Theorem 14',
-      seen: 'JMLR 24',
+      provenance: { published: 'feyzmahdavian2023, Theorem 14', versionRead: 'JMLR 24' },
       mutants: {
         'exp(-eta*mu*k/2)*D^2 + 0.9*eta*sigma2/mu': {
           counterexample: parabola(0.01, 1, { tau: 0, T: 1 }),

@@ -34,7 +34,7 @@ export default theorem({
     y: 'the one that worker j fetched last',
   },
   claim: 'E[x_{k+1} - x_k] = (1 - 1/M)*E[x_k - x_{k-1}] - eta/M*E[∇f(x_k)]',
-  standing: 'mitliagkas2016',
+  provenance: { published: 'mitliagkas2016' },
   scale: '1',
   proofIdea:
     'With probability $1/M$ the next answer comes from the worker that has just fetched the model, so the age of a ' +

@@ -27,8 +27,10 @@ export default theorem({
     t: 'times of the answers, in their order',
   },
   claim: 'E[t_N] = theta*sum_{i=M-N+1}^{M} 1/i',
-  standing:
-    'derived: The minimum of i independent exponential times with mean theta has mean theta/i. By memorylessness the remaining times are again exponential, so the waits for i = M, ..., M - N + 1 add up.',
+  provenance: {
+    derived:
+      'The minimum of i independent exponential times with mean theta has mean theta/i. By memorylessness the remaining times are again exponential, so the waits for i = M, ..., M - N + 1 add up.',
+  },
   samplingBound: 'Var[t_N] <= theta^2*sum_{i=M-N+1}^{M} 1/i^2',
   proofIdea:
     'Exponential times have no memory. While $i$ workers are busy, the next answer takes $\\theta/i$ on average.',

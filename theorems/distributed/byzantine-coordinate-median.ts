@@ -41,8 +41,10 @@ export default theorem({
   claims: {
     odd: {
       claim: '|m - mu| <= sigma*sqrt((n - 1)/(n + 1 - 2*f)) when mod(n, 2) == 1',
-      standing:
-        'derived: In each coordinate, a fraction p >= (ceil(n/2) - f)/(n - f) of the honest values is at or above the median, and likewise below. By Cantelli’s inequality the squared error is at most their variance times (1 - p)/p <= floor(n/2)/(ceil(n/2) - f). Sum over the coordinates.',
+      provenance: {
+        derived:
+          'In each coordinate, a fraction p >= (ceil(n/2) - f)/(n - f) of the honest values is at or above the median, and likewise below. By Cantelli’s inequality the squared error is at most their variance times (1 - p)/p <= floor(n/2)/(ceil(n/2) - f). Sum over the coordinates.',
+      },
       attainedAt: [worstCaseAttack(9, 2), worstCaseAttack(11, 5), worstCaseAttack(5, 1)],
       mutants: {
         sigma: 'omits the dependence on the number of attackers',
@@ -52,8 +54,9 @@ export default theorem({
     },
     any: {
       claim: '|m - mu| <= sigma*sqrt(n/(n - 2*f))',
-      standing:
-        'derived: The derivation of the claim `odd` holds for every n, and floor(n/2)/(ceil(n/2) - f) <= n/(n - 2 f).',
+      provenance: {
+        derived: 'The derivation of the claim `odd` holds for every n, and floor(n/2)/(ceil(n/2) - f) <= n/(n - 2 f).',
+      },
       tightness: { 0.9: worstCaseAttack(11, 0) },
       mutants: {
         'sigma*sqrt(n/(n - f))': {

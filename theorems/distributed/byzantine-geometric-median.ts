@@ -47,8 +47,10 @@ export default theorem({
     eps: '$\\epsilon$ by how much the sum of all distances from m exceeds that from z [1]',
   },
   claim: '|m - z| <= (2*sum_i |g_i - z| + eps)/(h - f)',
-  standing:
-    'derived: By the triangle inequality, |g_i - m| - |g_i - z| >= |m - z| - 2 |g_i - z| and |b_j - m| - |b_j - z| >= -|m - z|. Sum over all workers.',
+  provenance: {
+    derived:
+      'By the triangle inequality, |g_i - m| - |g_i - z| >= |m - z| - 2 |g_i - z| and |b_j - m| - |b_j - z| >= -|m - z|. Sum over all workers.',
+  },
   proofIdea:
     'Compare the sum of distances at $m$ with that at $z$. Each honest worker adds at least ' +
     '$\\|m - z\\| - 2\\|g_i - z\\|$, each attacker takes away at most $\\|m - z\\|$. The total is at most ' +

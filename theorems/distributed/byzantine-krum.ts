@@ -41,8 +41,10 @@ export default theorem({
     p: 'whom Krum picks',
   },
   claim: 'min_{i<=h} |x_p - x_i| <= D*sqrt((n - f - 2)/(n - 2*f - 1))',
-  standing:
-    'derived: An honest vector has a score of at most (n - f - 2) D^2. At least n - 2 f - 1 of the neighbors of a Byzantine vector are honest, so its score is at least that many times its squared distance to the nearest honest vector.',
+  provenance: {
+    derived:
+      'An honest vector has a score of at most (n - f - 2) D^2. At least n - 2 f - 1 of the neighbors of a Byzantine vector are honest, so its score is at least that many times its squared distance to the nearest honest vector.',
+  },
   proofIdea:
     'An honest vector has enough honest neighbors, so its score is at most $(n - f - 2)D^2$. Among the neighbors of ' +
     'an attacker at least $n - 2f - 1$ are honest. To win it must be near one of them.',

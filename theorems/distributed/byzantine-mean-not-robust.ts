@@ -30,7 +30,7 @@ export default theorem({
     b: 'what it sends',
   },
   claim: 'a*b + sum_i w_i*g_i = t',
-  standing: 'blanchard2017, Lemma 1',
+  provenance: { published: 'blanchard2017, Lemma 1' },
   scale: '1000',
   proofIdea: 'The mean is linear in each message, so one equation gives the message that leads to $t$.',
   examples: on({ g: rows('0; 1; 2'), w: [1, 1, 1], t: [1000], a: 1 }),

@@ -33,8 +33,10 @@ export default theorem({
     m: 'the trimmed mean',
   },
   claim: '|m - mu|^2 <= f/(n - 2*f)*mean_{i<=h} |x_i - mu|^2',
-  standing:
-    'derived: In each coordinate, the (f + i)-th smallest value lies between the i-th and the (f + i)-th smallest honest value. So the result lies between two means of a fraction p = (n - 2 f)/(n - f) of the honest values. The error of such a mean is the covariance of the values with the indicator of the subset, over p. By the Cauchy-Schwarz inequality its square is at most their variance times (1 - p)/p = f/(n - 2 f). Sum over the coordinates.',
+  provenance: {
+    derived:
+      'In each coordinate, the (f + i)-th smallest value lies between the i-th and the (f + i)-th smallest honest value. So the result lies between two means of a fraction p = (n - 2 f)/(n - f) of the honest values. The error of such a mean is the covariance of the values with the indicator of the subset, over p. By the Cauchy-Schwarz inequality its square is at most their variance times (1 - p)/p = f/(n - 2 f). Sum over the coordinates.',
+  },
   proofIdea:
     'In each coordinate the result lies between the means of the $n - 2f$ least and of the $n - 2f$ largest honest ' +
     'values. The mean of $m$ of $N$ numbers is off theirs by at most $\\sqrt{(N - m)/m}$ standard deviations.',

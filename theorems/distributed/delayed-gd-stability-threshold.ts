@@ -31,7 +31,7 @@ export default theorem({
   claims: {
     stable: {
       claim: 'x -> x* <=> eta*h > 0 and eta*h < limit',
-      standing: 'levin1976',
+      provenance: { published: 'levin1976' },
       summary: 'stable exactly for steps between 0 and the limit',
       mutants: {
         'eta*h > 0 and eta*h < 2': 'uses the stability limit without delay',
@@ -51,7 +51,7 @@ export default theorem({
     },
     best: {
       claim: 'rate >= tau/(tau + 1) when tau >= 1',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'no step size contracts faster: a factor e takes more than tau steps',
       attainedAt: [optimalStepSize(1), optimalStepSize(5)],
       mutants: {

@@ -16,7 +16,7 @@ export default theorem({
   symbols: { tau: '$\\tau$ delay in steps', M: 'number of gradients in a step' },
   claim: 'dist = |1 - k*eta*M*h|*D when k <= tau + 1',
   scale: 'D',
-  standing: 'derived: The first tau + 1 steps all use the gradient h (x0 - x*) at the initial point.',
+  provenance: { derived: 'The first tau + 1 steps all use the gradient h (x0 - x*) at the initial point.' },
 
   proofIdea: 'Until a newer gradient arrives, the server repeats its first step, even beyond the minimizer.',
   mutants: { '(1 - eta*M*h)^k*D': 'uses the distance of gradient descent without delay' },

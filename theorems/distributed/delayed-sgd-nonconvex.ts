@@ -19,8 +19,10 @@ export default theorem({
   where: ['0 < eta <= 1/(L*(tau + 1))'],
   symbols: { tau: '$\\tau$ delay in steps' },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau) when k >= 1',
-  standing:
-    'derived: Let a_k = E|∇f(x_{k-tau})|^2. The descent lemma gives E f(x_{k+1}) <= E f(x_k) - eta/2 (E|∇f(x_k)|^2 + (1 - eta L) a_k - L^2 E|x_k - x_{k-tau}|^2) + eta^2 L sigma^2/2. The gradients of the last tau steps do not depend on their noise, so E|x_k - x_{k-tau}|^2 <= eta^2 tau (a_{k-tau} + ... + a_{k-1} + sigma^2). In the sum over k the a_k drop out, because (eta L tau)^2 <= 1 - eta L.',
+  provenance: {
+    derived:
+      'Let a_k = E|∇f(x_{k-tau})|^2. The descent lemma gives E f(x_{k+1}) <= E f(x_k) - eta/2 (E|∇f(x_k)|^2 + (1 - eta L) a_k - L^2 E|x_k - x_{k-tau}|^2) + eta^2 L sigma^2/2. The gradients of the last tau steps do not depend on their noise, so E|x_k - x_{k-tau}|^2 <= eta^2 tau (a_{k-tau} + ... + a_{k-1} + sigma^2). In the sum over k the a_k drop out, because (eta L tau)^2 <= 1 - eta L.',
+  },
   proofIdea:
     'The descent lemma loses the squared difference of the fresh and the late gradient, at most $L^2$ times the ' +
     'squared way of $\\tau$ steps. Short steps pay for the part of it that gradients make. The noise of these steps ' +

@@ -14,8 +14,10 @@ export default theorem({
   where: ['M ∈ ℕ', '0 < eta <= 1/((2*M - 1)*L)'],
   symbols: { M: 'number of workers' },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)',
-  standing:
-    'derived: Apply the PL inequality to the one-step bound of distributed/delayed-sgd-nonconvex with tau = M - 1, and sum with the weights (1 - eta mu)^(-k). These vary by at most a factor 2 over tau steps, and 2 (eta L tau)^2 <= 1 - eta L, so the delayed gradients drop out.',
+  provenance: {
+    derived:
+      'Apply the PL inequality to the one-step bound of distributed/delayed-sgd-nonconvex with tau = M - 1, and sum with the weights (1 - eta mu)^(-k). These vary by at most a factor 2 over tau steps, and 2 (eta L tau)^2 <= 1 - eta L, so the delayed gradients drop out.',
+  },
 
   proofIdea:
     'In the descent lemma, the delay costs $L^2$ times the squared distance that the last $M - 1$ steps cover. ' +

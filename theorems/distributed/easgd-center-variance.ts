@@ -28,8 +28,10 @@ export default theorem({
   claims: {
     center: {
       claim: 'Var[x] = beta*eta*(1 + r)/(p*h*(1 - r)*(2 + 2*r - c*beta))',
-      standing:
-        'derived: The center and the mean of the workers follow a linear map with determinant r and trace s = 1 + r - c beta. So the center is an AR(2) process whose innovations have variance (beta eta)^2/p. Its stationary variance is that times (1 + r)/((1 - r)((1 + r)^2 - s^2)).',
+      provenance: {
+        derived:
+          'The center and the mean of the workers follow a linear map with determinant r and trace s = 1 + r - c beta. So the center is an AR(2) process whose innovations have variance (beta eta)^2/p. Its stationary variance is that times (1 + r)/((1 - r)((1 + r)^2 - s^2)).',
+      },
       mutants: {
         'beta*eta*(1 + r)/(h*(1 - r)*(2 + 2*r - c*beta))': 'omits the factor 1/p',
         'eta/(p*h*(2 - c))': 'claims the variance of mini-batch SGD with p samples',
@@ -38,7 +40,7 @@ export default theorem({
     steadier: {
       claim: 'Var[x] <= Var[x_i] when beta <= 1',
       summary: 'for beta <= 1, the center has a smaller variance than each worker',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: {
         'Var[x_i]/p': {
           counterexample: on(scalarQuadratic(), { p: 6, eta: '0.05/h', alpha: 0.4, beta: 1 }),

@@ -18,8 +18,10 @@ export default theorem({
     beta: '$\\beta$ moving rate of the center',
   },
   claim: 'E[meanGap] <= (1 + alpha/beta)*D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2 when k >= 1',
-  standing:
-    'derived: A worker moves to a convex combination of the center and an SGD step of size eta/(1 - alpha). So mean_i |x_i - x*|^2 + alpha/beta |x - x*|^2 falls in expectation by at least 2 eta a - eta^2 sigma^2, where a is the mean gap of the workers. By convexity, the center has gap+ <= (1 - beta) gap + beta a. Sum both inequalities.',
+  provenance: {
+    derived:
+      'A worker moves to a convex combination of the center and an SGD step of size eta/(1 - alpha). So mean_i |x_i - x*|^2 + alpha/beta |x - x*|^2 falls in expectation by at least 2 eta a - eta^2 sigma^2, where a is the mean gap of the workers. By convexity, the center has gap+ <= (1 - beta) gap + beta a. Sum both inequalities.',
+  },
 
   proofIdea:
     'The elastic force does not increase a weighted sum of the squared distances of the workers and the center to ' +

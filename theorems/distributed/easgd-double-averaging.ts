@@ -26,7 +26,7 @@ export default theorem({
     C: 'constant of the transient term [F/X]',
   },
   claim: 'E[|∇f(mean_{j<k} x_j)|^2] <= (sqrt(sigma2/(p*k)) + C/k)^2 when k >= 1',
-  standing: 'derived: docs/explanation/derivations.md#averaging-the-center-of-easgd',
+  provenance: { derived: 'docs/explanation/derivations.md#averaging-the-center-of-easgd' },
   proofIdea:
     'Added up over time, the pulls between workers and center cancel. The remaining equation states that the ' +
     'gradient at the mean of the centers is minus the mean of all noise, up to the ways of center and workers over ' +

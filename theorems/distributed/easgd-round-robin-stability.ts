@@ -25,7 +25,7 @@ export default theorem({
   claims: {
     safe: {
       claim: 'rate <= 1 when alpha <= limit',
-      standing: 'zhang2015',
+      provenance: { published: 'zhang2015' },
       attainedAt: [scalarQuadratic(3, 1, 1), scalarQuadratic(5, 0.1, 1)],
       mutants: {
         'when alpha < 1': 'claims stability for every moving rate below 1',
@@ -35,7 +35,7 @@ export default theorem({
     needed: {
       claim: 'x -> x* <=> alpha < limit when mod(p, 2) == 1',
       summary: 'for an odd number of workers the condition is also necessary',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: {
         'when mod(p, 2) == 0': {
           counterexample: scalarQuadratic(2, 1, 1.02),
@@ -46,7 +46,7 @@ export default theorem({
     boundary: {
       claim: 'alpha <= limit when rate < 0.999 and mod(p, 2) == 1',
       summary: 'the second claim as a bound on the moving rate of a method that converges',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: { 'limit/2': { counterexample: scalarQuadratic(3, 1, 0.9), reason: 'halves the region of stability' } },
     },
   },

@@ -18,8 +18,10 @@ export default theorem({
   where: ['0 < eta <= 1/L', 'H ∈ ℕ', 'Z = 1/n*sum_{i=1}^{n} |∇f_i(x*)|^2'],
   testRanges: { T: '1..8' },
   claim: 'E[|x_r - x*|^2] <= (1 - eta*mu)^(r*H)*|x_0 - x*|^2 + eta*sigma^2/mu + Z/mu^2',
-  standing:
-    'derived: A local step maps the distance e to x* to at most (1 - eta*mu)*e + eta*|∇f_i(x*)|, apart from noise with the variance eta^2*sigma^2. By convexity, the square of that sum is at most (1 - eta*mu)*e^2 + eta*|∇f_i(x*)|^2/mu. The squared distance of the mean is at most the mean of the squared distances. Summing the geometric series over all steps gives the bound.',
+  provenance: {
+    derived:
+      'A local step maps the distance e to x* to at most (1 - eta*mu)*e + eta*|∇f_i(x*)|, apart from noise with the variance eta^2*sigma^2. By convexity, the square of that sum is at most (1 - eta*mu)*e^2 + eta*|∇f_i(x*)|^2/mu. The squared distance of the mean is at most the mean of the squared distances. Summing the geometric series over all steps gives the bound.',
+  },
   symbols: { H: 'number of local steps per round', Z: 'heterogeneity: mean squared local gradient at the minimizer' },
   proofIdea:
     'A local step contracts the distance to the minimizer by $1 - \\eta\\mu$, and adds the worker’s gradient at ' +

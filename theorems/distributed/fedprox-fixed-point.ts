@@ -60,7 +60,7 @@ export default theorem({
     },
     settles: {
       claim: 'moved <= q*moved_{k-1} when k >= 2',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'rounds contract, so there is one fixed point',
       mutants: { 'q^2*moved_{k-1}': { counterexample: twoClients(0.1, 3), reason: 'squares the contraction factor' } },
     },

@@ -27,8 +27,10 @@ export default theorem({
     s: 'effective step size of a round [X^2/F]',
   },
   claim: 'meanGradSquared <= (2*Delta/(s*k) + 2*r^2*zeta2)/(1 - 2*r^2) when k >= 1',
-  standing:
-    'derived: By induction, worker i stays within |∇f_i(x)|/(rho - L) of x. A round is therefore a gradient step of size s <= 1/L whose squared gradient error is at most r^2 (|∇f(x)|^2 + zeta^2). Sum the descent lemma over the rounds.',
+  provenance: {
+    derived:
+      'By induction, worker i stays within |∇f_i(x)|/(rho - L) of x. A round is therefore a gradient step of size s <= 1/L whose squared gradient error is at most r^2 (|∇f(x)|^2 + zeta^2). Sum the descent lemma over the rounds.',
+  },
   proofIdea:
     'The pull keeps a worker near the shared model, so its gradients differ from the first by at most the fraction ' +
     '$1/(p - 1)$. A round is then a gradient step with such an error. Put that into the descent lemma.',

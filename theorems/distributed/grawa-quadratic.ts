@@ -25,8 +25,10 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[gradSquared] <= (1 - eta*mu)^(2*k)*gradSquared0 + eta*L^2*sigma2/(mu*(2 - eta*mu))',
-      standing:
-        'derived: Let b bound the mean squared gradient of each worker. By the second claim it also bounds that of the center. Gradients are linear in x, so b+ <= ((1 - alpha - eta mu) + alpha)^2 b + (eta L sigma)^2. Unroll the recursion.',
+      provenance: {
+        derived:
+          'Let b bound the mean squared gradient of each worker. By the second claim it also bounds that of the center. Gradients are linear in x, so b+ <= ((1 - alpha - eta mu) + alpha)^2 b + (eta L sigma)^2. Unroll the recursion.',
+      },
       attainedAt: noiseless(),
       mutants: {
         '(1 - eta*mu)^(2*k)*gradSquared0': { counterexample: on(noisy(), { p: 1 }), reason: 'omits the error floor' },
@@ -35,8 +37,10 @@ export default theorem({
     center: {
       claim: '|∇f(x)| <= 1/mean_i (1/|∇f(x_i)|)',
       summary: 'the gradient norm of the center is at most the harmonic mean of those of the workers',
-      standing:
-        'derived: The gradient is an affine function, so its value at the center is the weighted mean of those of the workers. Apply the triangle inequality.',
+      provenance: {
+        derived:
+          'The gradient is an affine function, so its value at the center is the weighted mean of those of the workers. Apply the triangle inequality.',
+      },
       attainedAt: noiseless(),
       mutants: { 'min_i |∇f(x_i)|': { counterexample: noisy(), reason: 'replaces the harmonic mean by the minimum' } },
       without: {

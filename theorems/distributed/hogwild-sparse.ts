@@ -24,8 +24,10 @@ export default theorem({
     M: 'number of stored iterates',
   },
   claim: 'E[meanGradSquared] <= 2*n*Delta/(eta*k) when k >= 1',
-  standing:
-    'derived: Let a_k = E|∇f(x_{k-tau})|^2. The descent lemma gives E f(x_{k+1}) <= E f(x_k) - eta/(2 n) (E|∇f(x_k)|^2 + (1 - eta L) a_k - L^2 E|x_k - x_{k-tau}|^2). Splitting the updates into mean and noise bounds the last expectation by eta^2 (tau/n^2 + 1/n)(a_{k-tau} + ... + a_{k-1}). In the sum over k the a_k drop out, because (eta L)^2 (tau^2/n^2 + tau/n) <= 1 - eta L.',
+  provenance: {
+    derived:
+      'Let a_k = E|∇f(x_{k-tau})|^2. The descent lemma gives E f(x_{k+1}) <= E f(x_k) - eta/(2 n) (E|∇f(x_k)|^2 + (1 - eta L) a_k - L^2 E|x_k - x_{k-tau}|^2). Splitting the updates into mean and noise bounds the last expectation by eta^2 (tau/n^2 + 1/n)(a_{k-tau} + ... + a_{k-1}). In the sum over k the a_k drop out, because (eta L)^2 (tau^2/n^2 + tau/n) <= 1 - eta L.',
+  },
   proofIdea:
     'The descent lemma loses $L^2$ times the squared way of the last $\\tau$ updates. Of that way the mean is ' +
     '$\\eta/n$ times $\\tau$ gradients, and the rest is noise that adds up in the square: together ' +

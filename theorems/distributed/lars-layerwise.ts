@@ -28,8 +28,10 @@ export default theorem({
     noise: 'noise term, which only a larger batch reduces [F/X]',
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*s*k) + eta*s*R^2*C/2 + noise when k >= 1',
-  standing:
-    'derived: For the normalized stochastic gradient u_l of layer l, <∇_l f, u_l> >= |∇_l f| - 2 |g_l - ∇_l f|. By smoothness a step therefore decreases f by at least eta s |∇f|_* - 2 eta R s |g - ∇f|_* - C (eta R s)^2/2, and E|g - ∇f|_* <= rho sigma. Sum over the iterations.',
+  provenance: {
+    derived:
+      'For the normalized stochastic gradient u_l of layer l, <∇_l f, u_l> >= |∇_l f| - 2 |g_l - ∇_l f|. By smoothness a step therefore decreases f by at least eta s |∇f|_* - 2 eta R s |g - ∇f|_* - C (eta R s)^2/2, and E|g - ∇f|_* <= rho sigma. Sum over the iterations.',
+  },
   proofIdea:
     'Each layer moves by at least $\\eta s$ against its own gradient, which gains that times its length. No layer ' +
     'moves by more than $\\eta Rs$, which bounds what curvature takes back. Noise costs twice its length in each ' +

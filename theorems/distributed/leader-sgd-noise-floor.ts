@@ -23,8 +23,10 @@ export default theorem({
     lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
   },
   claim: 'E[mean_i f(x_i) - f*] <= (1 - eta*mu)^k*Delta + eta*kappa*sigma2/2',
-  standing:
-    'derived: The leader z satisfies f(z) <= f(x), so the first claim of distributed/leader-sgd-one-step gives E[gap+] <= (1 - eta mu) E[gap] + eta^2 L sigma^2/2. Unroll the recursion.',
+  provenance: {
+    derived:
+      'The leader z satisfies f(z) <= f(x), so the first claim of distributed/leader-sgd-one-step gives E[gap+] <= (1 - eta mu) E[gap] + eta^2 L sigma^2/2. Unroll the recursion.',
+  },
   proofIdea:
     'By convexity a pull towards a better point goes downhill, and strong convexity pays for its square. The ' +
     'remainder is the recursion of SGD.',

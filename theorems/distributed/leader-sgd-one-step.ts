@@ -20,7 +20,7 @@ export default theorem({
   claims: {
     step: {
       claim: 'E[gap+] <= (1 - eta*mu)*E[gap] - eta*lambda*E[f(x) - f(z)] + eta^2*L*sigma2/2',
-      standing: 'teng2019',
+      provenance: { published: 'teng2019' },
       proof: {
         from: 1,
         history: 1,
@@ -36,7 +36,7 @@ export default theorem({
     unrolled: {
       claim: 'E[gap] <= q^k*Delta + (1 - q^k)*(lambda*(f(z) - f*) + eta*L*sigma2/2)/(mu + lambda)',
       summary: 'a fixed leader improves the rate, and adds its own gap to the floor',
-      standing: 'derived: Unroll the first claim for a fixed leader.',
+      provenance: { derived: 'Unroll the first claim for a fixed leader.' },
       tightness: { 0.97: parabola(0, 0.02, 1) },
       mutants: {
         'q^k*Delta + (1 - q^k)*eta*L*sigma2/(2*(mu + lambda))': {

@@ -21,7 +21,7 @@ export default theorem({
   claims: {
     published: {
       claim: 'avgGap <= 2*D^2/(eta*k) + 24*eta^2*sigma2*H^2*L when k >= 1 and mod(k, H) == 0 and eta <= 1/(4*L*H)',
-      standing: 'khaled2019, Theorem 1',
+      provenance: { published: 'khaled2019, Theorem 1' },
       mutants: {
         '2*D^2/(eta*k)': {
           counterexample: on(heterogeneousClients(60, 6), { eta: '0.25/(L*H)' }),
@@ -32,7 +32,7 @@ export default theorem({
     sharp: {
       claim: 'meanGap <= D^2/(2*eta*k) + drift when k >= 1 and mod(k, H) == 0',
       summary: 'smaller constants, for step sizes up to 1/(L H); the drift vanishes for H = 1',
-      standing: 'conjectured: the constants',
+      provenance: { conjectured: 'the constants' },
       attainedAt: identicalClients(1),
       mutants: {
         'D^2/(2*eta*k)': { counterexample: heterogeneousClients(60, 6), reason: 'omits the client drift' },

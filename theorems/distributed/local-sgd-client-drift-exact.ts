@@ -31,15 +31,17 @@ export default theorem({
   claims: {
     bound: {
       claim: 'E[dispersion] <= (1 - 1/M)*eta^2*sigma2*j when M >= 2 and j >= 1',
-      standing:
-        'derived: Gradient steps are nonexpansive, and independent noise adds at most (1 - 1/M) eta^2 sigma^2 per step.',
+      provenance: {
+        derived:
+          'Gradient steps are nonexpansive, and independent noise adds at most (1 - 1/M) eta^2 sigma^2 per step.',
+      },
       summary: 'on any convex function',
       attainedAt: on(threeWorkers, { T: 1 }),
       mutants: { '(1 - 1/M)*eta^2*sigma2': 'omits the growth with the number j of local steps' },
     },
     exact: {
       claim: 'E[dispersion] = (1 - 1/M)*eta^2*s2*(1 - r^j)/(1 - r)',
-      standing: 'derived: Each step multiplies the dispersion by r and adds (1 - 1/M) eta^2 s2.',
+      provenance: { derived: 'Each step multiplies the dispersion by r and adds (1 - 1/M) eta^2 s2.' },
       assumes: ['isotropic(h)', 'additive-noise(s2)'],
       summary: 'on a common quadratic',
       mutants: {

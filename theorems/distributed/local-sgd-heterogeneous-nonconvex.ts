@@ -34,8 +34,10 @@ export default theorem({
     rate: {
       claim:
         'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + 8*(eta*L)^2*(H - 1)*(sigma2 + (H - 1)*zeta2) when k >= 1 and eta*L*(H - 1) <= 1/2',
-      standing:
-        'derived: In the second claim, u = eta L (H - 1) <= 1/2 gives (1 + eta L)^(H - 1) <= exp(u) <= 1 + 1.3 u. Then use (a + b)^2 <= 2 a^2 + 2 b^2.',
+      provenance: {
+        derived:
+          'In the second claim, u = eta L (H - 1) <= 1/2 gives (1 + eta L)^(H - 1) <= exp(u) <= 1 + 1.3 u. Then use (a + b)^2 <= 2 a^2 + 2 b^2.',
+      },
       proof: [
         { when: 'H < 2', ...descent('0', { spread: '1' }) },
         descent('4*eta^2*(sigma2 + (H - 1)*zeta2)*mod(k, H)*(1 + (mod(k, H)/(H - 1))^2)', {
@@ -53,8 +55,10 @@ export default theorem({
     sharp: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + drift when k >= 1',
       summary: 'a sharper bound, for any number of local steps',
-      standing:
-        'derived: Let a_t be the root mean square distance of the workers from their mean, t steps after a round. Then a_t <= eta sqrt(H - 1) sigma + eta sum_{s<t} (L a_s + zeta), so (L a_t)^2 <= drift by Gronwall’s inequality. The mean takes SGD steps with variance sigma^2/n and squared bias at most (L a_t)^2. Sum the descent lemma.',
+      provenance: {
+        derived:
+          'Let a_t be the root mean square distance of the workers from their mean, t steps after a round. Then a_t <= eta sqrt(H - 1) sigma + eta sum_{s<t} (L a_s + zeta), so (L a_t)^2 <= drift by Gronwall’s inequality. The mean takes SGD steps with variance sigma^2/n and squared bias at most (L a_t)^2. Sum the descent lemma.',
+      },
       tightness: { 0.45: on(bowls(3, [0, 0]), noiseless(), { eta: '0.5/L', H: 1, T: 2 }) },
       mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/n + drift': 'a quarter of the first term',

@@ -37,7 +37,7 @@ export default theorem({
     published: {
       claim:
         'E[f(mean_{j=1}^{k} x_j) - f*] <= 2*D^2/(eta*k) + 2*eta*sigma2/M + 4*eta^2*L*sigma2*(H - 1) when k >= 1 and eta <= 1/(4*L)',
-      standing: 'khaled2020',
+      provenance: { published: 'khaled2020' },
       proof: {
         each: ['mod(k, H)'],
         state: ['x = mean_i x_i'],
@@ -53,8 +53,10 @@ export default theorem({
     sharp: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) + drift when k >= 1',
       summary: 'smaller constants, for step sizes up to 1/L',
-      standing:
-        'derived: Let V be the mean squared distance of the workers from their mean x, and m their mean gradient. Smooth convexity gives mean_i <∇f(x_i), x - x*> >= gap + |m|^2/(2 L) - L V/2, so a step decreases E|x - x*|^2 by at least 2 eta gap - eta L V - eta^2 sigma^2/M. Gradient steps are nonexpansive, so j steps after a round E[V] <= (1 - 1/M) eta^2 sigma^2 j, and j is at most (H - 1)/2 on average.',
+      provenance: {
+        derived:
+          'Let V be the mean squared distance of the workers from their mean x, and m their mean gradient. Smooth convexity gives mean_i <∇f(x_i), x - x*> >= gap + |m|^2/(2 L) - L V/2, so a step decreases E|x - x*|^2 by at least 2 eta gap - eta L V - eta^2 sigma^2/M. Gradient steps are nonexpansive, so j steps after a round E[V] <= (1 - 1/M) eta^2 sigma^2 j, and j is at most (H - 1)/2 on average.',
+      },
       proof: {
         each: ['mod(k, H)'],
         state: ['x = mean_i x_i'],

@@ -30,8 +30,7 @@ export default theorem({
     published: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + (eta*L)^2*sigma2*(H - 1) when k >= 1',
       assumes: ['bounded-below'],
-      standing: 'wang2021cooperative, Corollary 2',
-      seen: 'JMLR 22',
+      provenance: { published: 'wang2021cooperative, Corollary 2', versionRead: 'JMLR 22' },
       proof: {
         each: ['mod(k, H)'],
         state: ['x = mean_i x_i'],
@@ -56,8 +55,10 @@ export default theorem({
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + drift when k >= 1',
       assumes: ['bounded-below'],
       summary: 'the last term has a factor 1 - 1/M',
-      standing:
-        'derived: By the descent lemma, E f(x+) <= E f(x) - eta/2 (|∇f(x)|^2 + (1 - eta L) a - L^2 V) + eta^2 L sigma^2/(2 M), where a is the mean squared gradient of the workers and V their mean squared distance from x. After j local steps, V <= 2 eta^2 j ((1 - 1/M) sigma^2 + the sum of a over these steps). In the sum over a round the a drop out, because (eta L)^2 H (H - 1) <= 1 - eta L.',
+      provenance: {
+        derived:
+          'By the descent lemma, E f(x+) <= E f(x) - eta/2 (|∇f(x)|^2 + (1 - eta L) a - L^2 V) + eta^2 L sigma^2/(2 M), where a is the mean squared gradient of the workers and V their mean squared distance from x. After j local steps, V <= 2 eta^2 j ((1 - 1/M) sigma^2 + the sum of a over these steps). In the sum over a round the a drop out, because (eta L)^2 H (H - 1) <= 1 - eta L.',
+      },
       tightness: {
         0.45: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { eta: '1/(L*H)', H: 1, M: 1, T: 95 }),
         0.74: on(quadratic({ spectrum: [1], start: [0] }), rademacher({ B: 1 }), { eta: '1/(L*H)', H: 1, M: 2, T: 4 }),
@@ -82,8 +83,10 @@ export default theorem({
     apart: {
       claim: 'E[dispersion] <= (1 - 1/M)*eta^2*sigma2*(q^mod(k, H) - 1)/(q - 1) when M >= 2 and mod(k, H) >= 1',
       summary: 'the dispersion of the workers within a round',
-      standing:
-        'derived: A gradient step stretches distances by at most 1 + eta L, and the independent noise adds (1 - 1/M) eta^2 sigma^2. Unroll this from the last round.',
+      provenance: {
+        derived:
+          'A gradient step stretches distances by at most 1 + eta L, and the independent noise adds (1 - 1/M) eta^2 sigma^2. Unroll this from the last round.',
+      },
       attainedAt: atMaximum(),
       mutants: {
         '(1 - 1/M)*eta^2*sigma2*mod(k, H)': {

@@ -36,7 +36,7 @@ export default theorem({
   claims: {
     error: {
       claim: 'E[distSquared] <= q^k*D^2 + (1 - q^k)*eta*sigma2/m*(1/M + eta*L*(H - 1)*(1 - 1/M))',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       tightness: { 0.98: [noisyQuadratic(1, 3, 1), noisyQuadratic(0, 8, 1)] },
       mutants: {
         'q^k*D^2 + (1 - q^k)*eta*sigma2/(m*M)': {
@@ -63,7 +63,7 @@ export default theorem({
     },
     rounds: {
       claim: 'rounds = floor(k/H)',
-      standing: 'derived: The workers communicate after every H-th step.',
+      provenance: { derived: 'The workers communicate after every H-th step.' },
       summary: 'rounds of communication',
       mutants: { k: 'claims one communication round per iteration' },
     },

@@ -15,8 +15,10 @@ export default theorem({
   where: ['H ∈ ℕ', 'M ∈ ℕ', '0 < eta <= 1/(2*L*H)'],
   symbols: { M: 'number of workers', H: 'number of local steps per round' },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu)*(1/M + 3*eta*L*(H - 1))',
-  standing:
-    'derived: The mean squared spread of the workers satisfies V+ <= (1 + eta L)^2 V + eta^2 sigma^2, and is 0 after each round. Since (1 + eta L)^(2 H) < 3, it is at most r^2 = 3 (H - 1) eta^2 sigma^2. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
+  provenance: {
+    derived:
+      'The mean squared spread of the workers satisfies V+ <= (1 + eta L)^2 V + eta^2 sigma^2, and is 0 after each round. Since (1 + eta L)^(2 H) < 3, it is at most r^2 = 3 (H - 1) eta^2 sigma^2. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
+  },
 
   proofIdea:
     'Within a round, noise separates the workers by $O(\\eta\\sigma\\sqrt{H})$. Their mean therefore follows ' +

@@ -29,15 +29,19 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) when k >= 1',
-      standing:
-        'derived: Gradients are affine, so the average of the workers follows SGD with variance sigma^2/M. Apply distributed/minibatch-sgd-convex.',
+      provenance: {
+        derived:
+          'Gradients are affine, so the average of the workers follows SGD with variance sigma^2/M. Apply distributed/minibatch-sgd-convex.',
+      },
       tightness: { 0.9: noisyQuadratic(0, 1, 12, 12) },
       mutants: { 'D^2/(2*eta*k) + eta*sigma2/(2*M*H)': 'divides the noise term also by the number H of local steps' },
     },
     exact: {
       claim: 'E[distSquared] = q^k*D^2 + eta^2*s2/M*(1 - q^k)/(1 - q)',
-      standing:
-        'derived: The expected squared distance of the average is multiplied by q and increased by eta^2 s2/M in each step.',
+      provenance: {
+        derived:
+          'The expected squared distance of the average is multiplied by q and increased by eta^2 s2/M in each step.',
+      },
       assumes: ['isotropic(h)', 'additive-noise(s2)'],
       summary: 'exactly, for one curvature',
       mutants: {

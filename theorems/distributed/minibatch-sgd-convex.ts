@@ -20,7 +20,7 @@ export default theorem({
   where: ['0 < eta < 2/L'],
   symbols: { M: 'number of workers', b: 'samples of each worker' },
   claim: 'E[meanGap] <= (D^2/(eta*k) + eta*sigma2/(M*b)) / (2*min(1, 2 - eta*L)) when k >= 1',
-  standing: 'derived: See the proof. The source has the same rate for tuned step sizes.',
+  provenance: { derived: 'See the proof. The source has the same rate for tuned step sizes.' },
 
   testRanges: { T: '1..40', eta: '(0, 1.9/L]', M: '1..4', b: '1..4' },
   proof: [

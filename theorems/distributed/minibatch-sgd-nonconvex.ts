@@ -17,8 +17,10 @@ export default theorem({
   where: ['0 < eta < 2/L', 'noise = eta*L*sigma2/(M*b)'],
   symbols: { M: 'number of workers', b: 'samples of each worker' },
   claim: 'E[meanGradSquared] <= (2*Delta/(eta*k) + noise)/(2 - eta*L) when k >= 1',
-  standing: 'ghadimi2013, Theorem 2.1',
-  seen: 'only in a Lean transcription of arXiv v1, and as quoted in arXiv:1910.01845v1, Theorem 6',
+  provenance: {
+    published: 'ghadimi2013, Theorem 2.1',
+    versionRead: 'only in a Lean transcription of arXiv v1, and as quoted in arXiv:1910.01845v1, Theorem 6',
+  },
 
   testRanges: { T: '1..12', eta: '(0, 1.9/L]', M: '1..4', b: '1..4' },
   proof: {

@@ -64,7 +64,7 @@ export default theorem({
     },
     rounds: {
       claim: 'E[rounds] = p*k',
-      standing: 'derived: Each of the k steps communicates with probability p.',
+      provenance: { derived: 'Each of the k steps communicates with probability p.' },
       samplingBound: '0 <= rounds <= k',
       summary: 'rounds of communication',
       mutants: { k: 'claims one communication round per iteration' },

@@ -26,7 +26,7 @@ export default theorem({
     N: 'noise of a round, from sampling and from client drift [F/X]',
   },
   claim: 'E[meanGradSquared] <= 2*Delta/((1 - q)*eta*H*k) + N^2/(1 - q)^2 when k >= 1',
-  standing: 'derived: docs/explanation/derivations.md#scaffold',
+  provenance: { derived: 'docs/explanation/derivations.md#scaffold' },
   proofIdea:
     'With the corrections every worker begins a round along the true gradient. Each local step changes its ' +
     'direction by at most the fraction $\\eta L$. So a round is one long gradient step with a relative error of at ' +

@@ -27,8 +27,10 @@ export default theorem({
     gradient: {
       claim: 'meanGradSquared <= Delta / (c*shortest*k) when k >= 1',
       summary: 'the mean squared gradient norm',
-      standing:
-        'derived: By the claim `accepted`, each step decreases f by at least c m |∇f(x)|^2, where m is the smallest step size. Sum over the iterations.',
+      provenance: {
+        derived:
+          'By the claim `accepted`, each step decreases f by at least c m |∇f(x)|^2, where m is the smallest step size. Sum over the iterations.',
+      },
       tightness: { 0.9: almostLinearHuber() },
       mutants: {
         'Delta / (c*s*k)': 'uses the first trial step size in place of the accepted one',
@@ -38,8 +40,10 @@ export default theorem({
     accepted: {
       claim: 'step >= shortest when k >= 1 and stepGradSquared > 0',
       summary: 'a lower bound on the accepted step size',
-      standing:
-        'derived: By the descent lemma, every step size up to 2 (1 - c)/L passes the test. So either s is accepted, or the previous trial, which is the accepted step size divided by b, was larger than that.',
+      provenance: {
+        derived:
+          'By the descent lemma, every step size up to 2 (1 - c)/L passes the test. So either s is accepted, or the previous trial, which is the accepted step size divided by b, was larger than that.',
+      },
       attainedAt: [firstTrialRejected(0.9), firstTrialRejected(0.1), firstTrialRejected(0.5, 0.8), almostLinearHuber()],
       mutants: {
         'min(s, 2*(1 - c)/L)': 'omits the backtracking factor b',

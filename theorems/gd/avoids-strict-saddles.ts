@@ -59,8 +59,10 @@ export default theorem({
   claims: {
     growth: {
       claim: 'apart >= (1 + eta*(gamma - sqrt(2)*L))^k*shift',
-      standing:
-        'derived: Let u and v be the norms of the parts of x - y along the negative and the other eigenvalues of H. Suppose that v <= u, as at the start. A step gives u+ >= (1 + eta gamma) u - a and v+ <= v + b, where a^2 + b^2 <= 2 (eta L u)^2 by smoothness. Then a + b <= 2 eta L u <= eta gamma u, so v+ <= u+. And a <= sqrt(2) eta L u gives the factor by which u grows.',
+      provenance: {
+        derived:
+          'Let u and v be the norms of the parts of x - y along the negative and the other eigenvalues of H. Suppose that v <= u, as at the start. A step gives u+ >= (1 + eta gamma) u - a and v+ <= v + b, where a^2 + b^2 <= 2 (eta L u)^2 by smoothness. Then a + b <= 2 eta L u <= eta gamma u, so v+ <= u+. And a <= sqrt(2) eta L u gives the factor by which u grows.',
+      },
       tightness: { 0.97: opposingCurvature },
       mutants: {
         '(1 + eta*gamma)^k*shift': {
@@ -84,7 +86,7 @@ export default theorem({
     escape: {
       claim: 'k <= log(apart/shift)/log(1 + eta*(gamma - sqrt(2)*L)) when k >= 1',
       summary: 'the iterations until the runs are a given distance apart grow only logarithmically',
-      standing: 'derived: Take logarithms in the first claim.',
+      provenance: { derived: 'Take logarithms in the first claim.' },
       mutants: {
         'log(apart/shift)/log(1 + eta*gamma)': {
           counterexample: opposingCurvature,

@@ -47,14 +47,14 @@ export default theorem({
     directions: {
       claim: 'max_{i<=d} |g_{k,i}|/F_i <= theta^k',
       summary: 'each eigenvector has its own constant',
-      standing: 'li2021',
+      provenance: { published: 'li2021' },
       attainedAt: fourEigenvalues(1),
       mutants: { 'theta^(2*k)': { counterexample: fourEigenvalues(1), reason: 'squares the contraction factor' } },
     },
     rate: {
       claim: '|g_k| <= kappa*(1 + kappa^4)^((d - 1)/2)*(1 - 1/kappa)^k*|g_0|',
       summary: 'a bound on the norm with one explicit constant',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: {
         '(1 - 1/kappa)^k*|g_0|': {
           counterexample: on(fourEigenvalues(1), { c: 1 }),

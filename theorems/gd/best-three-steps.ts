@@ -20,7 +20,7 @@ export default theorem({
   method: gradientDescent({ eta: '(sqrt(2) if k = 0 else 1 + sqrt(2) if k = 1 else 3/2)/L' }),
   parameters: { T: '3..3' },
   claim: 'gap <= L*D^2/(12 + 8*sqrt(2)) when k == 3',
-  standing: 'grimmer2024composing',
+  provenance: { published: 'grimmer2024composing' },
   proofIdea:
     'The worst case of given steps is a semidefinite program, whose solution weighs the inequalities of convexity ' +
     'and smoothness. For these steps a quadratic and a linear function are equally bad, and nothing is worse.',

@@ -19,7 +19,7 @@ export default theorem({
   parameters: { T: '2..2', h: '(3 + sqrt(9 + 8*sqrt(2)))/4' },
   symbols: { h: 'second step, times L: it makes a parabola and a straight slope equally bad' },
   claim: 'gap <= L*D^2/(4*(sqrt(2) + h) + 2) when k == 2',
-  standing: 'grimmer2024composing',
+  provenance: { published: 'grimmer2024composing' },
   proofIdea:
     'The worst case of given steps is a semidefinite program, whose solution weighs the inequalities of convexity ' +
     'and smoothness. The second step solves $(\\sqrt2 - 1)^2 (h - 1)^2 (2\\sqrt2 + 2h + 1) = 1$: a quadratic and a ' +

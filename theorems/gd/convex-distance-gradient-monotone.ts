@@ -17,7 +17,7 @@ export default theorem({
   claims: {
     distance: {
       claim: 'distSquared + eta*(2/L - eta)*gradNorm_{k-1}^2 <= distSquared_{k-1} when k >= 1',
-      standing: 'nesterov2018, proof of Theorem 2.1.14',
+      provenance: { published: 'nesterov2018, proof of Theorem 2.1.14' },
       proof: {
         from: 1,
         history: 1,

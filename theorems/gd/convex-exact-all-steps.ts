@@ -25,7 +25,7 @@ export default theorem({
   claims: {
     exact: {
       claim: 'gap <= L*D^2/2 * max(short, long)',
-      standing: 'kim2024',
+      provenance: { published: 'kim2024' },
       attainedAt: [...[0.3, 1, 1.5].map((h) => kinked(h, 5)), steep(5, 1.9), steep(3, 1.95), steep(30, 1.99)],
       mutants: {
         'L*D^2/2 * short': 'the first term alone, for long steps',
@@ -36,7 +36,7 @@ export default theorem({
     },
     moderate: {
       claim: 'gap <= L*D^2 / (4*k*h + 2) when h <= 7/5',
-      standing: 'kim2024',
+      provenance: { published: 'kim2024' },
       summary: 'there the first term is the larger one',
       proof: {
         invariant: 'L*|x - x*|^2 + 2*h*k*gap + h*k*(1 + h*k)/L*|∇f(x)|^2 <= L*D^2',

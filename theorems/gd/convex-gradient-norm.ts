@@ -20,7 +20,7 @@ export default theorem({
   claims: {
     short: {
       claim: 'gradNorm <= L*D/(k*h + 1) when h <= 1',
-      standing: 'teboulle2023',
+      provenance: { published: 'teboulle2023' },
       proof: {
         invariant:
           '(1 + k)*gap + L/(2*h)*|x - x*|^2 - <x - x*, ∇f(x)> + (1 + k + h*k^2)/(2*L)*|∇f(x)|^2 <= L/(2*h)*D^2',
@@ -55,14 +55,14 @@ export default theorem({
     },
     any: {
       claim: 'gradNorm <= L*D*max(1/(k*h + 1), abs(1 - h)^k)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'for all step sizes below 2/L',
       attainedAt: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic],
       mutants: { 'L*D/(k*h + 1)': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
     fromGap: {
       claim: 'gradSquared <= 2*L*Delta/(2*k*h + 1) when h <= 1',
-      standing: 'teboulle2023',
+      provenance: { published: 'teboulle2023' },
       proof: {
         invariant: 'gap + h*k/L*|∇f(x)|^2 <= Delta',
         step: { 'interpolation(x, x+)': '2*k + 1', 'interpolation(x+, x)': '2*k + 2' },
@@ -88,7 +88,7 @@ export default theorem({
     },
     fromGapAny: {
       claim: 'gradSquared <= 2*L*Delta*max(1/(2*k*h + 1), (1 - h)^(2*k))',
-      standing: 'rotaru2024',
+      provenance: { published: 'rotaru2024' },
       summary: 'in terms of the initial gap, for all step sizes below 2/L',
       attainedAt: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic],
       mutants: { '2*L*Delta/(2*k*h + 1)': 'uses the bound for step sizes up to 1/L at larger step sizes' },

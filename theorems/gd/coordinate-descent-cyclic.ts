@@ -28,7 +28,7 @@ export default theorem({
   claims: {
     convex: {
       claim: 'gap <= 2*C*R^2/(k + 4)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       assumes: ['sublevel-radius(R)'],
       mutants: {
         'Lc*R^2/(2*(k + 1)^2)': {
@@ -39,8 +39,10 @@ export default theorem({
     },
     linear: {
       claim: 'gap <= (1 - mu/C)^k*Delta',
-      standing:
-        'derived: By docs/explanation/derivations.md#cyclic-coordinate-descent a sweep decreases f by at least |∇f(x)|^2/(2 C), and strong convexity gives |∇f(x)|^2 >= 2 mu (f(x) - f*).',
+      provenance: {
+        derived:
+          'By docs/explanation/derivations.md#cyclic-coordinate-descent a sweep decreases f by at least |∇f(x)|^2/(2 C), and strong convexity gives |∇f(x)|^2 >= 2 mu (f(x) - f*).',
+      },
       assumes: ['strongly-convex(mu)'],
       tightness: { 0.95: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
       without: {
@@ -53,7 +55,7 @@ export default theorem({
     },
     quadratic: {
       claim: 'gap <= (1 - mu/(n*L))^k * Delta',
-      standing: 'derived: docs/explanation/derivations.md#cyclic-coordinate-descent',
+      provenance: { derived: 'docs/explanation/derivations.md#cyclic-coordinate-descent' },
       assumes: ['quadratic', 'strongly-convex(mu)'],
       tightness: { 0.96: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
       mutants: {

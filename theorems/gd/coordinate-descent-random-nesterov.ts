@@ -20,7 +20,7 @@ export default theorem({
     linear: {
       claim: 'E[gap] <= (1 - mu/(n*L))^k*Delta',
       assumes: ['strongly-convex(mu)'],
-      standing: 'nesterov2012',
+      provenance: { published: 'nesterov2012' },
       proof: {
         assuming: ['mu <= L'],
         invariant: 'gap <= (1 - mu/(n*L))^k*Delta',
@@ -41,7 +41,7 @@ export default theorem({
     },
     convex: {
       claim: 'E[gap] <= n/(n + k)*(L*D^2/2 + Delta)',
-      standing: 'lu2015',
+      provenance: { published: 'lu2015' },
       proof: {
         invariant: '(1 + k/n)*gap + L/2*|x - x*|^2 <= L*D^2/2 + Delta',
         step: { 'coordinate-descent(x, eta)': '1 + (k + 1)/n', 'convex(x, x*)': '1/n' },
@@ -54,7 +54,7 @@ export default theorem({
       claim: 'E[gap] <= 2*n*L*R^2/(k + 4)',
       assumes: ['sublevel-radius(R)'],
       summary: 'in terms of the radius of the initial sublevel set',
-      standing: 'nesterov2012',
+      provenance: { published: 'nesterov2012' },
       tightness: { 0.49: on(separable(), { T: 6 }) },
     },
   },

@@ -20,7 +20,7 @@ export default theorem({
     step: {
       claim: 'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/2*gradNorm_{k-1}^2 when k >= 1',
       summary: 'sufficient decrease',
-      standing: 'nesterov2018, Section 1.2.3',
+      provenance: { published: 'nesterov2018, Section 1.2.3' },
       proof: { from: 1, history: 1, conclusion: { 'descent(x-, x)': '1' } },
       attainedAt: [on(scalarQuadratic(), { eta: '1/L', T: 1 }), on(scalarQuadratic(), { eta: '3/L', T: 2 })],
       mutants: {
@@ -32,7 +32,7 @@ export default theorem({
     },
     decrease: {
       claim: 'gap <= gap_{k-1} when k >= 1 and eta <= 2/L',
-      standing: 'nesterov2018, Section 1.2.3',
+      provenance: { published: 'nesterov2018, Section 1.2.3' },
       proof: { from: 1, history: 1, conclusion: { 'descent(x-, x)': '1' } },
       attainedAt: on(scalarQuadratic(), { eta: '2/L', T: 3 }),
       mutants: {

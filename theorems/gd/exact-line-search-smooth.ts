@@ -19,7 +19,7 @@ export default theorem({
   where: { q: '((L - mu)/(L + mu))^2' },
   symbols: { q: 'what a step leaves of the gap' },
   claim: 'gap <= q^k * Delta',
-  standing: 'deklerk2017, Theorem 1.2',
+  provenance: { published: 'deklerk2017, Theorem 1.2' },
   // The multipliers of de Klerk, Glineur & Taylor 2017, where the two for the line search are one.
   proof: {
     assuming: ['mu < L'],

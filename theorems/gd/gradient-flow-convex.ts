@@ -16,8 +16,10 @@ export default theorem({
   symbols: { h: 'time between two looks, in units of D^2/Delta', tau: '$\\tau$ the same', t: 'time' },
   where: { t: 'k*tau' },
   claim: 'gap <= D^2 / (4*t) when k >= 1',
-  standing:
-    'derived: By convexity, t gap + dist^2/2 has a derivative of at most -t |∇f|^2. The flow is nonexpansive, so its speed |∇f| does not increase. Integration gives t gap + dist^2/2 + t^2 |∇f|^2/2 <= D^2/2. The second and third terms add up to at least t dist |∇f| >= t gap.',
+  provenance: {
+    derived:
+      'By convexity, t gap + dist^2/2 has a derivative of at most -t |∇f|^2. The flow is nonexpansive, so its speed |∇f| does not increase. Integration gives t gap + dist^2/2 + t^2 |∇f|^2/2 <= D^2/2. The second and third terms add up to at least t dist |∇f| >= t gap.',
+  },
   proofIdea:
     'The flow is the limit of gradient descent with ever shorter steps. Its exact bound $LD^2/(4kh + 2)$ tends to ' +
     '$D^2/(4t)$ at the time $t = kh/L$.',

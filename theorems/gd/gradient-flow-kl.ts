@@ -26,8 +26,10 @@ export default theorem({
   when: ['theta > 1/2', 'Delta > 0'],
   where: { t: 'k*tau' },
   claim: 'gap <= Delta*(1 + (2*theta - 1)*g^2*t/Delta)^(-1/(2*theta - 1))',
-  standing:
-    'derived: The derivative of u = gap/Delta is -|∇f|^2/Delta <= -g^2 u^(2 theta)/Delta. So while u > 0, the derivative of u^(1 - 2 theta) is at least (2 theta - 1) g^2/Delta. Integrate from u = 1.',
+  provenance: {
+    derived:
+      'The derivative of u = gap/Delta is -|∇f|^2/Delta <= -g^2 u^(2 theta)/Delta. So while u > 0, the derivative of u^(1 - 2 theta) is at least (2 theta - 1) g^2/Delta. Integrate from u = 1.',
+  },
   proofIdea:
     'Along the flow the gap decreases at the rate $\\|\\nabla f\\|^2$, by KL at least a multiple of its power ' +
     '$2\\theta$. So its power $1 - 2\\theta$ grows at least linearly in time.',

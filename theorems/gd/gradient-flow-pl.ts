@@ -18,7 +18,7 @@ export default theorem({
   claims: {
     gap: {
       claim: 'gap <= Delta*exp(-2*mu*t)',
-      standing: 'polyak1963',
+      provenance: { published: 'polyak1963' },
       attainedAt: [smallestCurvature(0.2), smallestCurvature(1)],
       mutants: {
         'Delta*exp(-2.02*mu*t)': 'claims a decay rate that is 1% larger',
@@ -33,7 +33,7 @@ export default theorem({
     },
     distance: {
       claim: 'dist <= D*exp(-mu*t)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       assumes: ['strongly-convex(mu)'],
       attainedAt: smallestCurvature(0.2),
       mutants: { 'D*exp(-2*mu*t)': 'claims the decay rate of the gap for the distance' },

@@ -24,8 +24,10 @@ export default theorem({
   when: ['theta > 1/2', 'Delta > 0'],
   where: { pace: '(2*theta - 1)*g^2/(2*L*Delta)' },
   claim: 'gap <= Delta*(1 + pace*k)^(-1/(2*theta - 1))',
-  standing:
-    'derived: By the descent lemma and the KL inequality, a step decreases u = gap/Delta by at least g^2 u^(2 theta)/(2 L Delta). The convex function u^(1 - 2 theta) lies above its tangent, so while u > 0 it grows by at least `pace` in each step. It starts at 1.',
+  provenance: {
+    derived:
+      'By the descent lemma and the KL inequality, a step decreases u = gap/Delta by at least g^2 u^(2 theta)/(2 L Delta). The convex function u^(1 - 2 theta) lies above its tangent, so while u > 0 it grows by at least `pace` in each step. It starts at 1.',
+  },
   proofIdea:
     'A step gains $\\|\\nabla f\\|^2/(2L)$, by KL at least a multiple of the gap to the power $2\\theta$. So the ' +
     'gap to the power $1 - 2\\theta$ grows at least linearly.',

@@ -35,7 +35,7 @@ export default theorem({
     end: 'a whole pattern of steps has been made',
   },
   claim: 'gap <= L*D^2/(2*r) when k == T and end',
-  standing: 'grimmer2024',
+  provenance: { published: 'grimmer2024' },
   proofIdea:
     'A pattern is a silver pattern, a long step, and the pattern before, and its proof glues theirs together. The ' +
     'long step makes a quadratic and a linear function equally bad.',

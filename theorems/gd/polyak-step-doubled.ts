@@ -27,7 +27,7 @@ export default theorem({
   claims: {
     linear: {
       claim: 'distSquared <= q^k*D^2',
-      standing: 'barre2020, Proposition 1',
+      provenance: { published: 'barre2020, Proposition 1' },
       proof: {
         assuming: ['mu < L'],
         invariant: '|x - x*|^2 <= q^k*D^2',
@@ -54,7 +54,7 @@ export default theorem({
     },
     oneStep: {
       claim: 'distSquared <= factor*distSquared_{k-1} when k == 1',
-      standing: 'barre2020, Proposition 1',
+      provenance: { published: 'barre2020, Proposition 1' },
       summary: 'the first step, of the length taken, from any start: so every step',
       attainedAt: worstCaseQuadratic(0.1, 1),
       mutants: { '(taken*L - 1)*(1 - taken*mu)*distSquared_{k-1}': 'omits the denominator of the contraction factor' },

@@ -18,7 +18,7 @@ export default theorem({
   claims: {
     best: {
       claim: 'bestGap <= G*D / sqrt(k) when k >= 1',
-      standing: 'hazan2019',
+      provenance: { published: 'hazan2019' },
       proof: {
         assuming: ['D > 0'],
         horizon: true,
@@ -43,8 +43,10 @@ export default theorem({
     distance: {
       claim: 'distSquared <= distSquared_{k-1} - taken*gap_{k-1} when k >= 1',
       summary: 'the distance to a minimizer decreases',
-      standing:
-        'derived: By convexity, |x+ - x*|^2 <= |x - x*|^2 - 2 eta (f(x) - f*) + eta^2 |g|^2, and the last term equals eta (f(x) - f*).',
+      provenance: {
+        derived:
+          'By convexity, |x+ - x*|^2 <= |x - x*|^2 - 2 eta (f(x) - f*) + eta^2 |g|^2, and the last term equals eta (f(x) - f*).',
+      },
       mutants: { 'distSquared_{k-1} - 2*taken*gap_{k-1}': 'doubles the decrease of the squared distance' },
     },
   },

@@ -36,7 +36,7 @@ export default theorem({
     },
     oneStep: {
       claim: 'distSquared <= distSquared_{k-1} - (taken + 1/L)*gap_{k-1} when k == 1',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'the first step, from any start: so every step',
       attainedAt: [scalarQuadratic, almostLinearHuber],
       mutants: {

@@ -12,13 +12,13 @@ export default theorem({
   claims: {
     upper: {
       claim: 'f(y) <= f(x) + <∇f(x), y - x> + L/2*|y - x|^2',
-      standing: 'nesterov2018, Lemma 1.2.3',
+      provenance: { published: 'nesterov2018, Lemma 1.2.3' },
       proof: { conclusion: { 'descent(x, y)': '1' } },
       mutants: { 'f(x) + <∇f(x), y - x> + 0.49*L*|y - x|^2': 'replaces L/2 by 0.49 L' },
     },
     lower: {
       claim: 'f(y) >= f(x) + <∇f(x), y - x> - L/2*|y - x|^2',
-      standing: 'nesterov2018, Lemma 1.2.3',
+      provenance: { published: 'nesterov2018, Lemma 1.2.3' },
       proof: { conclusion: { 'interpolation(x, y)': '1' } },
       mutants: { 'f(x) + <∇f(x), y - x>': 'omits the quadratic term, which requires convexity' },
     },

@@ -24,7 +24,7 @@ export default theorem({
   claims: {
     exact: {
       claim: 'gradSquared <= 2*L*Delta/r when end',
-      standing: 'grimmer2024',
+      provenance: { published: 'grimmer2024' },
       attainedAt: [1, 3, 7, 15].map(scalarQuadratic),
       mutants: {
         'when k >= 1': {
@@ -35,7 +35,7 @@ export default theorem({
     },
     rate: {
       claim: 'r >= 1.65*(k + 1)^log2(1 + sqrt(2)) when end',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'so that is a rate k^-1.27',
       tightness: { 0.99: scalarQuadratic(1) },
       mutants: { '(k + 1)^2': 'claims the accelerated rate O(1/k^2)' },

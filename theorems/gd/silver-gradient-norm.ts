@@ -23,7 +23,7 @@ export default theorem({
   where: { end, S: '(1 + sqrt(2))^log2(k + 1)' },
   symbols: { S: 'sum of the steps and one, in units of 1/L', end: 'a whole pattern of steps has been made' },
   claim: 'gradSquared <= 2*L*Delta/(2*S - 1) when end',
-  standing: 'grimmer2024composing',
+  provenance: { published: 'grimmer2024composing' },
   proofIdea:
     'A pattern is two copies of the shorter one around one long step, and one inequality survives that gluing. For ' +
     '$L = 1$ and $H = S - 1$ it says that ' +

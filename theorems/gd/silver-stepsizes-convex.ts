@@ -28,7 +28,7 @@ export default theorem({
     published: {
       claim: 'gap <= L*D^2 / (1 + sqrt(4*S^2 - 3)) when end',
       summary: 'the rate O(1/k^1.27), without momentum',
-      standing: 'altschuler2023, Theorem 1.1',
+      provenance: { published: 'altschuler2023, Theorem 1.1' },
       mutants: {
         'L*D^2 / (2*k^2)': 'claims the accelerated rate O(1/k^2)',
         'L*D^2 / (1 + sqrt(4*(1 + sqrt(2))^2*S^2 - 3))': 'claims the bound of iteration 2k + 1',
@@ -56,7 +56,7 @@ export default theorem({
     exact: {
       claim: 'gap <= L*D^2 / (4*S - 2) when end',
       summary: 'the tight bound',
-      standing: 'grimmer2024composing',
+      provenance: { published: 'grimmer2024composing' },
       // The Huber function whose linear part contains all iterates, and ends at 1/(2 S - 1).
       attainedAt: [1, 3, 7, 15].map((T) =>
         on(huber({ L: 1, kink: 1 / (2 * pow(1 + Math.SQRT2, Math.log2(T + 1)) - 1), start: 1 }), { T }),
@@ -66,7 +66,7 @@ export default theorem({
     stoppedEarly: {
       claim: 'gap <= (3 - 2*sqrt(2))/2*L*D^2 when k == 2 or k == 4 or k == 8',
       summary: 'one step after the end of a pattern, the tight bound does not decrease with k',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       attainedAt: [2, 4, 8].map(scalarQuadratic),
       mutants: {
         'L*D^2/(4*k + 2)': 'claims the tight bound of the constant step size 1/L',
@@ -77,7 +77,7 @@ export default theorem({
       claim: 'dist = (sqrt(2) - 1)*D when k >= 2 and k == 2^nu2(k)',
       assumes: ['isotropic(L)'],
       summary: 'on a quadratic, this happens after patterns of every length',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: {
         'D/k': {
           reason: 'claims that the distance tends to 0',

@@ -25,7 +25,7 @@ export default theorem({
   when: 'mu < L',
   symbols: { q: 'inverse condition number' },
   claim: 'gap <= L*D^2/2*max(q/(q - 1 + (1 - q*h)^(-2*k)), (1 - h)^(2*k)) when k >= 1',
-  standing: 'kim2024',
+  provenance: { published: 'kim2024' },
   proofIdea:
     'Long steps are worst on the quadratic of curvature $L$. Short ones are worst on a function of curvature $\\mu$ ' +
     'with a steep core that the run just fails to reach. That nothing is worse takes a long weighted sum of the ' +

@@ -22,7 +22,7 @@ export default theorem({
   symbols: { R: 'tunes the pair: the flattest and the steepest parabola are equally bad [F/X^2]' },
   when: 'mu < L',
   claim: 'dist <= ((R - L)/(R - L + 2*mu))^(k/2)*D when mod(k, 2) == 0',
-  standing: 'altschuler2023hedging',
+  provenance: { published: 'altschuler2023hedging' },
   proofIdea:
     'A short step is slow on flat functions and a long one overshoots on steep ones. Convexity keeps a function ' +
     'from being the worst for both in turn.',

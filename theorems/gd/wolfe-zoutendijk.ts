@@ -21,7 +21,7 @@ export default theorem({
     slope: 'directional derivative along the step [F]',
   },
   claim: `f(x) - f(y) >= c1*(1 - c2)/L*slope^2/|y - x|^2 when ${WOLFE}`,
-  standing: 'nocedal2006, Theorem 3.2',
+  provenance: { published: 'nocedal2006, Theorem 3.2' },
   proofIdea:
     'The curvature condition requires the slope along the step to change by a fixed fraction. The gradient is ' +
     'Lipschitz, so such a step cannot be short. The sufficient decrease condition turns its length into a decrease ' +

@@ -26,7 +26,7 @@ export default theorem({
   testRanges: { rho: '{10, 1, 100}', delta: '{0.1, 0.2, 0.5}' },
   symbols: { k: 'terms', rho: '$\\rho$ any positive number', size: '$|S_k|$ size of their sum' },
   claim: 'P[for all k: size <= sqrt((k + rho)*log((k + rho)/(rho*delta^2)))] >= 1 - delta',
-  standing: 'robbins1970',
+  provenance: { published: 'robbins1970' },
   proofIdea:
     '$\\sqrt{\\rho/(k + \\rho)}\\,\\exp(S_k^2/(2(k + \\rho)))$ is a mean of exponential supermartingales, and so ' +
     'one itself. By Ville’s inequality it ever reaches $1/\\delta$ with probability at most $\\delta$.',

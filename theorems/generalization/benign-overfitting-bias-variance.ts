@@ -34,7 +34,7 @@ export default theorem({
     A: 'any matrix',
   },
   claim: "E[(w - b)'*S*(w - b)] = b'*Q*S*Q*b + s^2*tr(pinv(X)'*S*pinv(X))",
-  standing: 'derived: w - b = -Q b + s pinv(X) xi, and the noise has mean 0 and covariance I.',
+  provenance: { derived: 'w - b = -Q b + s pinv(X) xi, and the noise has mean 0 and covariance I.' },
   proofIdea:
     'The fit is linear in the labels, so its error is that without noise plus the fit of the noise. The noise has ' +
     'mean 0, and the mixed term vanishes.',

@@ -37,7 +37,7 @@ export default theorem({
     alpha: '$\\alpha$ risk that is allowed',
   },
   claim: 'E[L_i(lambda)] <= alpha',
-  standing: 'angelopoulos2022, Theorem 1',
+  provenance: { published: 'angelopoulos2022, Theorem 1' },
   proofIdea:
     'The threshold is chosen as if the new example had the worst loss. So it is at least the one that all $m$ ' +
     'examples would choose. That one treats them alike, and keeps their mean loss at most $\\alpha$.',

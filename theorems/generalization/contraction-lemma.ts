@@ -36,7 +36,7 @@ export default theorem({
     c: 'their places',
   },
   claim: 'E[max_h sum_i sigma_i*phi(a_hi)] <= G*E[max_h sum_i sigma_i*a_hi]',
-  standing: 'ledoux1991, Theorem 4.12',
+  provenance: { published: 'ledoux1991, Theorem 4.12' },
   scale: '1',
   proofIdea:
     'Take one example at a time. The mean over its sign is a maximum over two models, in which the function enters ' +

@@ -34,7 +34,7 @@ export default theorem({
     tail: '$\\mathbb{P}[\\sup_x |F_n(x) - F(x)| \\ge t]$ probability that the fraction of examples below some x is off by t',
   },
   claim: 'tail <= 2*exp(-2*n*t^2)',
-  standing: 'massart1990',
+  provenance: { published: 'massart1990' },
   proofIdea:
     'Uniform points are the worst case. The probability that their empirical distribution function ever gets $t$ ' +
     'ahead is an explicit sum, over the positions where it last does. Massart bounds it by that for a Brownian ' +

@@ -48,7 +48,7 @@ export default theorem({
   claims: {
     modern: {
       claim: 'E[risk] = 1 - n/d + sigma^2*n/(d - n - 1) when d > n',
-      standing: 'belkin2020',
+      provenance: { published: 'belkin2020' },
       samplingBound: 'risk >= 0 and E[risk^2] <= (sqrt(m*(m + 2)/(d*(d + 2))) + sigma^2*sqrt(V))^2',
       mutants: {
         '1 - n/d + sigma^2*d/(d - n - 1)': {
@@ -67,7 +67,7 @@ export default theorem({
     },
     classical: {
       claim: 'E[risk] = sigma^2*d/(n - d - 1) when n > d',
-      standing: 'belkin2020',
+      provenance: { published: 'belkin2020' },
       samplingBound: 'risk >= 0 and E[risk^2] <= sigma^4*V',
       mutants: {
         'sigma^2*d/(n - d)': {

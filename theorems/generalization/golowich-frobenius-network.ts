@@ -75,7 +75,7 @@ export default theorem({
     fit: '$\\mathbb{E}[\\max_h \\frac{1}{n} \\sum_i \\sigma_i h(X_i)]$ mean of the best correlation of a network with fair signs',
   },
   claim: 'fit <= R*(sqrt(2*log(2)*N) + 1)*norms/sqrt(n)',
-  standing: 'golowich2018, Theorem 1',
+  provenance: { published: 'golowich2018, Theorem 1' },
   proofIdea:
     'A layer does best by spending all its norm on one unit, and the contraction lemma removes that unit at a ' +
     'factor 2. Done inside an exponential, these factors end up under a logarithm and a square root.',

@@ -54,7 +54,7 @@ export default theorem({
     told: '$I$ what the path W tells of the training set S: the KL divergence of S given W from S, in nats',
   },
   claim: 'E[told] <= K*d/2*log(1 + eta^2*G^2/(d*s^2))',
-  standing: 'pensia2018, Theorem 1',
+  provenance: { published: 'pensia2018, Theorem 1' },
   samplingBound: '0 <= told <= n*log(2)',
   proofIdea:
     'Given the weights before it, a step is a signal of power at most $\\eta^2G^2$ in $d$ channels with normal ' +

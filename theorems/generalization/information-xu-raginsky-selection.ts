@@ -46,7 +46,7 @@ export default theorem({
     I: 'mutual information of the output and the sample, in nats',
   },
   claim: 'G^2 <= 2*sigma^2*I/n',
-  standing: 'xu2017, Theorem 1',
+  provenance: { published: 'xu2017, Theorem 1' },
   scale: '1e-3',
   proofIdea:
     'For a model chosen without the data, the gap has mean 0 and normal tails. By the inequality of Donsker and ' +

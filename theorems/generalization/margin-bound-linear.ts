@@ -48,7 +48,7 @@ export default theorem({
     ramp: '$\\hat R_\\gamma$ mean ramp loss on the examples: 1 up to the margin 0, 0 from gamma on, linear between',
   },
   claim: 'P[for all model: risk <= ramp + 2/(margin*sqrt(n)) + sqrt(log(1/delta)/(2*n))] >= 1 - delta',
-  standing: 'mohri2018',
+  provenance: { published: 'mohri2018' },
   proofIdea:
     'The ramp loss lies above the error, and has the slope $1/\\gamma$. By the contraction lemma its fit to random ' +
     'signs is at most $1/(\\gamma\\sqrt{n})$. Symmetrization and McDiarmid’s inequality turn that into the bound.',

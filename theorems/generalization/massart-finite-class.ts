@@ -24,7 +24,7 @@ export default theorem({
     sigma: '$\\sigma$ fair signs',
   },
   claim: 'E[max_j (<sigma, a_j>/n)] <= r*sqrt(2*log(N))/n',
-  standing: 'massart2000',
+  provenance: { published: 'massart2000' },
   scale: '|a|_F',
   proofIdea:
     'The exponential of the maximum is at most the sum of the $N$ exponentials. Hoeffding’s lemma bounds the mean ' +

@@ -45,7 +45,7 @@ export default theorem({
   claims: {
     tail: {
       claim: 'sum_s (p_s if F_s - mu >= t else 0) <= exp(-2*t^2/|c|^2)',
-      standing: 'mcdiarmid1989',
+      provenance: { published: 'mcdiarmid1989' },
       tightness: { 0.82: oneFairCoin() },
       mutants: {
         'exp(-3*t^2/|c|^2)': { counterexample: oneFairCoin(), reason: 'replaces 2 by 3 in the exponent' },
@@ -58,8 +58,10 @@ export default theorem({
     moments: {
       claim: 'log(<p, exp(lambda*(F - mu))>) <= lambda^2*|c|^2/8',
       summary: 'F is sub-Gaussian',
-      standing:
-        'derived: Apply Hoeffding’s lemma to each increment of the Doob martingale, whose conditional range is at most c_i.',
+      provenance: {
+        derived:
+          'Apply Hoeffding’s lemma to each increment of the Doob martingale, whose conditional range is at most c_i.',
+      },
       scale: '1',
       attainedAt: oneFairCoin(),
     },

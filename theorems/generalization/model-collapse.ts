@@ -38,7 +38,7 @@ export default theorem({
   claims: {
     replaced: {
       claim: 'E[|w_k - z|^2] = k*R',
-      standing: 'derived: Each generation adds the independent error sigma pinv(X) xi, of mean square R.',
+      provenance: { derived: 'Each generation adds the independent error sigma pinv(X) xi, of mean square R.' },
       mutants: {
         R: 'claims that every generation has the error of the first',
         'k^2*R': 'claims that the error grows quadratically instead of linearly in k',
@@ -46,7 +46,7 @@ export default theorem({
     },
     kept: {
       claim: 'E[|v_k - z|^2] = R*sum_{j=1}^{k} 1/j^2',
-      standing: 'derived: Generation j adds the independent error sigma pinv(X) xi/j.',
+      provenance: { derived: 'Generation j adds the independent error sigma pinv(X) xi/j.' },
       summary: 'generation k adds 1/k^2 of the first error',
       mutants: {
         'k*R': 'claims the same error as if the old data were discarded',
@@ -55,7 +55,7 @@ export default theorem({
     },
     bounded: {
       claim: 'E[|v_k - z|^2] <= pi^2/6*R',
-      standing: 'derived: The sum of 1/j^2 is below pi^2/6.',
+      provenance: { derived: 'The sum of 1/j^2 is below pi^2/6.' },
       tightness: { 0.88: on({ X: [[1]], z: [1], sigma: 1, k: 6 }) },
       summary: 'so it never grows by more than 65 percent',
     },

@@ -36,7 +36,7 @@ export default theorem({
     KL: 'KL divergence of the posterior from the prior',
   },
   claim: 'P[for all Q: R <= (1 - exp(-C*r - (KL + log(1/delta))/n))/(1 - exp(-C))] >= 1 - delta',
-  standing: 'catoni2007',
+  provenance: { published: 'catoni2007' },
   proofIdea:
     'For one model, a suitable exponential of risk and training error has the mean 1. So has its mean over the ' +
     'prior, and Markov’s inequality bounds that. Changing from the prior to any posterior costs their relative ' +

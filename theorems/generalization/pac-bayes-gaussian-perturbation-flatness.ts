@@ -72,8 +72,10 @@ export default theorem({
     ballMax: '$\\max_{\\|u\\| \\le \\rho} \\hat R_{w + u}$ largest training error in the ball around w',
   },
   claim: 'P[for all length: perturbed <= ballMax + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
-  standing:
-    'derived: Apply the square-root form of Maurer’s bound to the prior N(0, s^2 I) and the posterior N(w, s^2 I), with s = rho/(sqrt(k) + sqrt(log n)). By Gaussian concentration the noise leaves the ball with probability at most 1/sqrt(n), so the empirical risk of the posterior is at most the maximum over the ball plus 1/sqrt(n).',
+  provenance: {
+    derived:
+      'Apply the square-root form of Maurer’s bound to the prior N(0, s^2 I) and the posterior N(w, s^2 I), with s = rho/(sqrt(k) + sqrt(log n)). By Gaussian concentration the noise leaves the ball with probability at most 1/sqrt(n), so the empirical risk of the posterior is at most the maximum over the ball plus 1/sqrt(n).',
+  },
   proofIdea:
     'Use the PAC-Bayes bound with this normal distribution around 0 and around the weights, whose relative entropy ' +
     'is $\\|w\\|^2$ over twice the variance. The noise leaves the ball of radius $\\rho$ with probability at most ' +

@@ -35,7 +35,7 @@ export default theorem({
     KL: 'KL divergence of the posterior from the prior',
   },
   claim: 'P[for all Q: R <= r + sqrt((KL + log(n/delta) + 2)/(2*n - 1))] >= 1 - delta',
-  standing: 'mcallester2003',
+  provenance: { published: 'mcallester2003' },
   proofIdea:
     'For each hypothesis, Hoeffding’s inequality bounds the exponential moment of the squared generalization gap. ' +
     'Average over the prior and apply Markov’s inequality. The Donsker-Varadhan change of measure transfers the ' +

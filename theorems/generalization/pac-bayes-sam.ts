@@ -67,8 +67,7 @@ export default theorem({
   claims: {
     risk: {
       claim: 'P[for all length: risk <= ballMax + sqrt((C + U)/(n - 1))] >= 1 - delta when risk <= perturbed',
-      standing: 'foret2021, Theorem 2',
-      seen: 'arXiv v3',
+      provenance: { published: 'foret2021, Theorem 2', versionRead: 'arXiv v3' },
       mutants: {
         'trained + sqrt((C + U)/(n - 1))': {
           counterexample: randomLabels(),

@@ -50,7 +50,7 @@ export default theorem({
   claims: {
     kl: {
       claim: 'P[for all Q: kl(r, R) <= (KL + log(2*sqrt(n)/delta))/n] >= 1 - delta',
-      standing: 'maurer2004',
+      provenance: { published: 'maurer2004' },
       mutants: {
         'log(2*sqrt(n)/delta)/n': {
           counterexample: fairCoinHypotheses(2000),
@@ -71,7 +71,7 @@ export default theorem({
     },
     squareRoot: {
       claim: 'P[for all Q: R <= r + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
-      standing: 'maurer2004',
+      provenance: { published: 'maurer2004' },
       summary: 'McAllester’s form, by Pinsker’s inequality',
       mutants: {
         'r + sqrt(log(2*sqrt(n)/delta)/(2*n))': {
@@ -82,7 +82,7 @@ export default theorem({
     },
     moment: {
       claim: 'moment <= 2*sqrt(n)',
-      standing: 'maurer2004',
+      provenance: { published: 'maurer2004' },
       summary: 'Maurer’s lemma',
       mutants: {
         '1.3*sqrt(n)': {

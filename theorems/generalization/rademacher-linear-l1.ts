@@ -26,7 +26,7 @@ export default theorem({
     F: 'largest mean of sigma_i <theta, X_i> over these weights theta',
   },
   claim: 'E[F] <= B*R*sqrt(2*log(2*d)/n)',
-  standing: 'kakade2008',
+  provenance: { published: 'kakade2008' },
   proofIdea:
     'A linear function is largest on the ball at one of its $2d$ vertices. Massart’s lemma bounds the fit of so ' +
     'few.',

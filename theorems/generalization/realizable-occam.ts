@@ -31,7 +31,7 @@ export default theorem({
     worst: '$R$ largest risk of those that fit all examples',
   },
   claim: 'P[worst <= (log(m) + log(1/delta))/n] >= 1 - delta',
-  standing: 'blumer1987',
+  provenance: { published: 'blumer1987' },
   proofIdea:
     'A model with the risk $R$ fits all examples with probability at most $e^{-nR}$. Add that up over the $m$ ' +
     'models.',

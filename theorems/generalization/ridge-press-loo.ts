@@ -31,7 +31,7 @@ export default theorem({
     e: 'their error on it',
   },
   claim: 'e = r/(1 - diag(H))',
-  standing: 'allen1974',
+  provenance: { published: 'allen1974' },
   scale: '|y|',
   proofIdea:
     'The fit without an example is also the fit to all, with its label replaced by its own prediction. The fit is ' +

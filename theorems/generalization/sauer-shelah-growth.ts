@@ -37,7 +37,7 @@ export default theorem({
   claims: {
     binomials: {
       claim: 'N(1_n) <= sum_{i=0}^{d} C_i',
-      standing: 'sauer1972',
+      provenance: { published: 'sauer1972' },
       attainedAt: [sparseLabelings(1, 5), sparseLabelings(2, 5)],
       mutants: {
         'sum_{i=0}^{d} C_i - 1': {
@@ -56,7 +56,7 @@ export default theorem({
     },
     shattered: {
       claim: 'N(1_n) <= sum_{j<=2^n} s_j',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'Pajor’s form: a class shatters at least as many sets as it has labellings',
       attainedAt: sparseLabelings(2, 4),
       mutants: {
@@ -65,8 +65,9 @@ export default theorem({
     },
     power: {
       claim: 'N(1_n) <= (exp(1)*n/d)^d when d >= 1',
-      standing:
-        'derived: For d <= n, (d/n)^d times the sum of the binomial coefficients is at most (1 + d/n)^n <= exp(d).',
+      provenance: {
+        derived: 'For d <= n, (d/n)^d times the sum of the binomial coefficients is at most (1 + d/n)^n <= exp(d).',
+      },
       tightness: { 0.73: sparseLabelings(1, 1) },
       mutants: { '(n/d)^d': { counterexample: sparseLabelings(1, 1), reason: 'omits the factor e^d' } },
     },

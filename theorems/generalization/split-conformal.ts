@@ -30,7 +30,7 @@ export default theorem({
   claims: {
     promised: {
       claim: 'E[1 if s_i <= q_r else 0] >= 1 - alpha',
-      standing: 'angelopoulos2021',
+      provenance: { published: 'angelopoulos2021' },
       attainedAt: fourScores,
       mutants: {
         'r/(m - 1)': {
@@ -53,7 +53,7 @@ export default theorem({
     },
     exact: {
       claim: 'E[1 if s_i <= q_r else 0] = r/m when N == 1',
-      standing: 'angelopoulos2021',
+      provenance: { published: 'angelopoulos2021' },
       summary: 'and without ties less than 1/m more',
       mutants: {
         'when m >= 2': {

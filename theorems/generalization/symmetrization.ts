@@ -55,14 +55,16 @@ export default theorem({
   claims: {
     mean: {
       claim: 'worstGap <= 2*rademacher',
-      standing: 'gine1984',
+      provenance: { published: 'gine1984' },
       tightness: { 0.98: rareEvent(1, 0.01), 0.87: rareEvent(4, 0.05) },
       mutants: { rademacher: 'omits the factor 2', '2*rademacher/sqrt(n)': 'divides the bound by sqrt(n)' },
     },
     tail: {
       claim: 'tail <= exp(-2*n*t^2)',
-      standing:
-        'derived: One example changes the largest gap by at most 1/n. Apply McDiarmid’s inequality and the first claim.',
+      provenance: {
+        derived:
+          'One example changes the largest gap by at most 1/n. Apply McDiarmid’s inequality and the first claim.',
+      },
       summary: 'and rarely much more on one sample',
       mutants: { 'exp(-4*n*t^2)': { counterexample: similarFunctions, reason: 'doubles the exponent' } },
     },

@@ -49,7 +49,7 @@ export default theorem({
     deviation: '$\\max_h |R_h - \\hat R_h|$ largest difference of risk and training error in the class',
   },
   claim: 'P[deviation <= sqrt(8*(d*log(2*exp(1)*n/d) + log(4/delta))/n)] >= 1 - delta',
-  standing: 'anthony1999',
+  provenance: { published: 'anthony1999' },
   proofIdea:
     'Replace the risk by the error on a second sample. On both samples the class has only $(2en/d)^d$ labellings. ' +
     'Use Hoeffding’s inequality for each, and add up.',

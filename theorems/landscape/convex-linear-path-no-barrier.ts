@@ -36,13 +36,13 @@ export default theorem({
     },
     minima: {
       claim: 'B <= L/16*(|x - x-| + |∇f(x) - ∇f(x-)|/L)^2 when k >= 1',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'so half of that where both gradients vanish',
       mutants: { 'L/32*(|x - x-| + |∇f(x) - ∇f(x-)|/L)^2': { counterexample: cosineLoss, reason: 'half the bound' } },
     },
     sharp: {
       claim: 'B + s*(1 - s)*L/4*|x - x- + (∇f(x) - ∇f(x-))/L|^2 <= s*(1 - s)*L/2*|x - x-|^2 when k >= 1',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'both follow from this',
       attainedAt: on(quadratic({ spectrum: [1], start: [1] }), { s: 0.5, c: 1, T: 2 }),
     },

@@ -39,8 +39,10 @@ export default theorem({
   claims: {
     deep: {
       claim: 'E[dead] >= 1 - (1 - 2^(-(m^2)))^(N - 1)',
-      standing:
-        'derived: The inputs of every layer after the first are nonnegative. So the network is dead if all m^2 weights of one such layer are negative, which has the probability 2^(-m^2), independently for each layer.',
+      provenance: {
+        derived:
+          'The inputs of every layer after the first are nonnegative. So the network is dead if all m^2 weights of one such layer are negative, which has the probability 2^(-m^2), independently for each layer.',
+      },
       samplingBound: '0 <= dead <= 1',
       tightness: { 0.9: twoOppositeInputs() },
       mutants: {
@@ -60,8 +62,9 @@ export default theorem({
     wide: {
       claim: 'E[dead] <= 1 - (1 - 2^(-m))^N',
       summary: 'an upper bound on that probability',
-      standing:
-        'derived: On one fixed example with a nonzero input, a layer has all units inactive with probability 2^-m.',
+      provenance: {
+        derived: 'On one fixed example with a nonzero input, a layer has all units inactive with probability 2^-m.',
+      },
       samplingBound: '0 <= dead <= 1',
       tightness: { 0.9: singleInput() },
       mutants: { '2^(-m)': { counterexample: singleInput(), reason: 'omits the dependence on the depth' } },

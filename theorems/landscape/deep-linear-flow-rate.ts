@@ -85,8 +85,10 @@ export default theorem({
     c: 'deficiency margin: the smallest singular value of the target minus the initial distance to it',
   },
   claim: 'loss <= start*exp(-2*N*c^(2 - 2/N)*t) when c > 0',
-  standing:
-    'derived: Gradient flow preserves balancedness, so each layer has the singular values of the product W to the power 1/N. The loss therefore decreases at least at the rate 2 N sigma_min(W)^(2 - 2/N). Since it decreases, sigma_min(W) stays above c.',
+  provenance: {
+    derived:
+      'Gradient flow preserves balancedness, so each layer has the singular values of the product W to the power 1/N. The loss therefore decreases at least at the rate 2 N sigma_min(W)^(2 - 2/N). Since it decreases, sigma_min(W) stays above c.',
+  },
 
   proofIdea:
     'Gradient flow keeps the layers balanced. The loss then decreases at a rate of at least $2N$ times the smallest ' +

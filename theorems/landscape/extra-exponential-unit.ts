@@ -48,16 +48,20 @@ export default theorem({
     off: {
       claim: 'lambda*a^2 = a*∇_a L(a, w, b) - ∇_b L(a, w, b)',
       summary: 'at a critical point a = 0',
-      standing:
-        'derived: The unit depends on a and b only through a exp(b), so its contributions to the two derivatives cancel.',
+      provenance: {
+        derived:
+          'The unit depends on a and b only through a exp(b), so its contributions to the two derivatives cancel.',
+      },
       scale: '10000',
       mutants: { 'a*∇_a L(a, w, b)': 'omits the derivative with respect to the bias' },
     },
     fitted: {
       claim: 'max_{0<=j<n} |∇_a L(0.0, w + j*v, b)| >= K*|e_1|',
       summary: 'a nonzero residual gives a descent direction nearby',
-      standing:
-        'derived: The j-th derivative is sum_i e_i exp(<X_i, w> + b) c_i^j. Combine these with the coefficients of the polynomial prod_{i>=2} (z - c_i), whose absolute values sum to prod_{i>=2} (1 + c_i). Only the term of the first example remains.',
+      provenance: {
+        derived:
+          'The j-th derivative is sum_i e_i exp(<X_i, w> + b) c_i^j. Combine these with the coefficients of the polynomial prod_{i>=2} (z - c_i), whose absolute values sum to prod_{i>=2} (1 + c_i). Only the term of the first example remains.',
+      },
       scale: '1',
       tightness: { 0.99: on(cancelingResiduals(), { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
       mutants: {

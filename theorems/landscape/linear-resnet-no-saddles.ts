@@ -27,8 +27,7 @@ export default theorem({
     least: 'smallest gradient norm of a layer',
   },
   claim: 'least >= 2*(1 - tau)^2*lambdaMin(Sigma)*|error(A, B, C)|_F when tau < 1',
-  standing: 'hardt2017, proof of Theorem 2.2',
-  seen: 'the submission to ICLR 2017',
+  provenance: { published: 'hardt2017, proof of Theorem 2.2', versionRead: 'the submission to ICLR 2017' },
   attainedAt: scalarLayers(-0.5),
   mutants: {
     '2*(1 - tau)*lambdaMin(Sigma)*|error(A, B, C)|_F': {

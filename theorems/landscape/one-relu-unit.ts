@@ -21,7 +21,7 @@ export default theorem({
   when: 'start < 1',
   symbols: { start: 'initial squared distance' },
   claim: '(x_1 - 1)^2 + x_2^2 <= (1 - eta*(4 - eta)/8)^k*start when k >= 1',
-  standing: 'derived: docs/explanation/derivations.md#one-relu-unit',
+  provenance: { derived: 'docs/explanation/derivations.md#one-relu-unit' },
   proofIdea:
     'The gradient is half the error, plus a term that depends only on the angle to the target. Within this ball the ' +
     'angle is acute, so the gradient keeps a fixed part along the error. Expand the squared distance.',

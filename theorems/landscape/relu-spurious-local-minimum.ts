@@ -54,8 +54,10 @@ export default theorem({
     local: {
       claim: '|p - y|^2 >= |e|^2 when max_j (|X*U_j + v_j|_inf) <= 1',
       summary: 'the affine fit is a local minimum',
-      standing:
-        'derived: Each unit has a preactivation of at least 1 on all examples, and stays active under the perturbation. The network is then an affine function on the data, which cannot beat the least-squares fit.',
+      provenance: {
+        derived:
+          'Each unit has a preactivation of at least 1 on all examples, and stays active under the perturbation. The network is then an affine function on the data, which cannot beat the least-squares fit.',
+      },
       attainedAt: nonAffineData(),
       mutants: {
         'when m >= 2': {
@@ -67,8 +69,10 @@ export default theorem({
     bad: {
       claim: '|e|^2 - min_{j=2}^{n-1} |e - <e, q_j>/|q_j|^2*q_j|^2 >= (delta*|e|_inf/(s_n - s_1))^2/n',
       summary: 'adding a tent function of two units gives a strictly smaller loss',
-      standing:
-        'derived: The left side is the largest <e, q_j>^2/|q_j|^2, and |q_j|^2 <= n. The hat function of one example has kinks of total size at most 4/delta, and each tent has one of at least 4/(s_n - s_1). So the hat is an affine function plus tents with total weight at most (s_n - s_1)/delta. As e is orthogonal to affine functions, some |<e, q_j>| is at least delta |e|_inf/(s_n - s_1).',
+      provenance: {
+        derived:
+          'The left side is the largest <e, q_j>^2/|q_j|^2, and |q_j|^2 <= n. The hat function of one example has kinks of total size at most 4/delta, and each tent has one of at least 4/(s_n - s_1). So the hat is an affine function plus tents with total weight at most (s_n - s_1)/delta. As e is orthogonal to affine functions, some |<e, q_j>| is at least delta |e|_inf/(s_n - s_1).',
+      },
       mutants: {
         '|e|_inf^2': {
           counterexample: on(nonAffineData(), { y: [1, -1, 1, -1] }),

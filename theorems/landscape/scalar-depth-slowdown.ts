@@ -13,8 +13,10 @@ export default theorem({
   where: ['f(x) = (prod_i x_i - y)^2/2', 'y > 0', '0 < eta <= 1', '|x0|_inf > 0.1'],
   symbols: { d: 'number of layers', y: 'target' },
   claim: 'eta*y*(d - 2)*k >= |x0|_inf^(2 - d) - |x|_inf^(2 - d) when max_{j <= k} |x_j|_inf <= 1',
-  standing:
-    'derived: While the largest absolute weight M is at most 1, a step with eta <= 1 increases it by at most eta y M^(d - 1). By convexity, M^(2 - d) then decreases by at most eta y (d - 2).',
+  provenance: {
+    derived:
+      'While the largest absolute weight M is at most 1, a step with eta <= 1 increases it by at most eta y M^(d - 1). By convexity, M^(2 - d) then decreases by at most eta y (d - 2).',
+  },
 
   proofIdea:
     'While no weight exceeds 1 in size, a step $\\eta \\le 1$ adds at most $\\eta y M^{d - 1}$ to the largest size ' +

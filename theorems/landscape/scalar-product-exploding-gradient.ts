@@ -24,8 +24,10 @@ export default theorem({
     slow: {
       claim: 'x^n <= 1/4 when x0 <= 1/2 and eta <= safe and k <= 8^n/(64*n)',
       summary: 'the product stays below 1/4 for 8^n/(64 n) iterations',
-      standing:
-        'derived: Insert the bounds on eta and k into the second claim. It gives x^(n - 2) <= 2^(3 - n), which suffices for n >= 4, and x <= 0.62 for n = 3.',
+      provenance: {
+        derived:
+          'Insert the bounds on eta and k into the second claim. It gives x^(n - 2) <= 2^(3 - n), which suffices for n >= 4, and x <= 0.62 for n = 3.',
+      },
       mutants: {
         'when x0 <= 1/2 and eta <= safe': {
           counterexample: on({ n: 4, x0: 0.5, eta: '2*4^(1 - n)' }),
@@ -36,15 +38,17 @@ export default theorem({
     plateau: {
       claim: '(x0/x)^(n - 2) >= 1 - eta*(n - 2)*x0^(n - 2)*k when k >= 1 and max_{j<=k} x_j <= 1',
       summary: 'leaving the plateau takes x0^(2 - n)/(eta n) iterations, up to a constant',
-      standing:
-        'derived: A step increases x by at most eta x^(n - 1). By convexity, x^(2 - n) then decreases by at most eta (n - 2).',
+      provenance: {
+        derived:
+          'A step increases x by at most eta x^(n - 1). By convexity, x^(2 - n) then decreases by at most eta (n - 2).',
+      },
       attainedAt: on({ n: 3, x0: 0.1, eta: '4^(1 - n)' }),
       mutants: { '1 - eta*x0^(n - 2)*k': 'claims that the plateau lasts n - 2 times as long' },
     },
     cliff: {
       claim: '|x+| > x <=> eta*x^(n - 2)*(x^n - 1) > 2 when k == 0 and x0 > 1',
       summary: 'above 1, a larger step size overshoots',
-      standing: 'derived: For x > 1 the step is negative, so |x+| > x means that its length exceeds 2 x.',
+      provenance: { derived: 'For x > 1 the step is negative, so |x+| > x means that its length exceeds 2 x.' },
       mutants: {
         '|x+| > x <=> eta*x^(n - 2)*(x^n - 1) > 1 when k == 0 and x0 > 1': {
           counterexample: on({ n: 3, x0: 2, eta: '1.6*4^(1 - n)' }),

@@ -19,7 +19,7 @@ export default theorem({
   claims: {
     curvature: {
       claim: "u'*∇²l(z)*u <= (|u|^2 - (sum_i u_i)^2/m)/2",
-      standing: 'bohning1992',
+      provenance: { published: 'bohning1992' },
       attainedAt: equalLogits,
       mutants: {
         '|u|^2/4': {
@@ -37,7 +37,7 @@ export default theorem({
     },
     signs: {
       claim: "u'*∇²l(z)*u <= |u|_inf^2",
-      standing: 'derived: The quadratic form is the variance of the entries of u under the softmax distribution.',
+      provenance: { derived: 'The quadratic form is the variance of the entries of u under the softmax distribution.' },
       summary: 'and 1-smooth in the maximum norm, that of sign steps',
       attainedAt: equalLogits,
       mutants: {

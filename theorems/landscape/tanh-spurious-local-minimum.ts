@@ -52,8 +52,10 @@ export default theorem({
     local: {
       claim: '|p - y|^2 - |y|^2 >= 2*sum_j a_j*w_j^2*K_j',
       summary: 'the output 0 is a local minimum',
-      standing:
-        'derived: The left side is at least -2 <y, p>. Expand each unit to second order in w_j z: the labels are orthogonal to the constant and linear terms, and the third derivative of tanh is at most 2.',
+      provenance: {
+        derived:
+          'The left side is at least -2 <y, p>. Expand each unit to second order in w_j z: the labels are orthogonal to the constant and linear terms, and the third derivative of tanh is at most 2.',
+      },
       tightness: { 0.99: almostConstantFit() },
       mutants: {
         '0': {
@@ -65,8 +67,10 @@ export default theorem({
     bad: {
       claim: '|y|^2 - |y - <y, h>/|h|^2*h|^2 >= (w_1*max(K_1, 0))^2/|u|^2 when |w_1| > 0',
       summary: 'one unit with a negative output weight has a strictly smaller loss',
-      standing:
-        'derived: The left side is <y, h>^2/|h|^2. The same expansion gives <y, h> <= -w_1^2 K_1, and |h| <= |w_1| |u| because tanh is 1-Lipschitz.',
+      provenance: {
+        derived:
+          'The left side is <y, h>^2/|h|^2. The same expansion gives <y, h> <= -w_1^2 K_1, and |h| <= |w_1| |u| because tanh is 1-Lipschitz.',
+      },
       tightness: { 0.95: almostConstantFit() },
       mutants: { '|y|^2/2': { counterexample: almostConstantFit(), reason: 'claims that one unit halves the loss' } },
     },

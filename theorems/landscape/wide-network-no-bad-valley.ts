@@ -35,8 +35,9 @@ export default theorem({
     s: 'position on the path',
   },
   claim: 'L(a + s*v) = (1 - s)^2*L(a)',
-  standing:
-    'derived: H has full row rank, so H v = y - H a, and the residual along the path is 1 - s times the initial one.',
+  provenance: {
+    derived: 'H has full row rank, so H v = y - H a, and the residual along the path is 1 - s times the initial one.',
+  },
   scale: 'L(a) + |y|^2',
 
   proofIdea:

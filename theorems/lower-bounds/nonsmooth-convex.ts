@@ -17,7 +17,7 @@ export default theorem({
   assumes: ['nemirovski-worst(G)', 'minimizer'],
   method: anyFirstOrder,
   claim: 'gap >= G*D/sqrt(d) when k < d',
-  standing: 'drori2016, Appendix A',
+  provenance: { published: 'drori2016, Appendix A' },
 
   testRanges: { T: '1..29' },
   proofSketch: [

@@ -18,7 +18,7 @@ export default theorem({
   claims: {
     gap: {
       claim: 'gap >= 3*L*D^2 / (32*(k + 1)^2) when d == 2*k + 1',
-      standing: 'nesterov2018, Theorem 2.1.7',
+      provenance: { published: 'nesterov2018, Theorem 2.1.7' },
       proofSketch: [
         {
           statement: '<e_i, x> = 0',
@@ -45,7 +45,7 @@ export default theorem({
     distance: {
       claim: 'distSquared >= D^2/8 when d == 2*k + 1',
       summary: 'the distance to the minimizer stays large',
-      standing: 'nesterov2018, Theorem 2.1.7',
+      provenance: { published: 'nesterov2018, Theorem 2.1.7' },
       mutants: { 'D^2/2': 'four times the lower bound' },
     },
   },

@@ -40,29 +40,33 @@ export default theorem({
   claims: {
     gradient: {
       claim: '|g| >= 1/sqrt(8)',
-      standing:
-        'derived: Let j be the first index with |u_j| < 1. All terms of the partial derivative in u_j are nonpositive, and one of them is -Phi′(u_j), because Psi(|u_{j-1}|) = 1. On [-1, 1], Phi′ is at least 1/sqrt(8).',
+      provenance: {
+        derived:
+          'Let j be the first index with |u_j| < 1. All terms of the partial derivative in u_j are nonpositive, and one of them is -Phi′(u_j), because Psi(|u_{j-1}|) = 1. On [-1, 1], Phi′ is at least 1/sqrt(8).',
+      },
       summary: 'the gradient is large while a coordinate is hidden',
       tightness: { 0.49: on({ x: [0.5, 0], y: [0, 0], r: 1 }) },
       mutants: { '1': 'claims that the gradient norm never falls below its initial value 1' },
     },
     chain: {
       claim: 'sum_{i=1}^{d} (g_i^2 if i > r + 1 else 0) = 0',
-      standing: 'derived: Psi and its derivative vanish at 0, and each term couples two consecutive coordinates.',
+      provenance: { derived: 'Psi and its derivative vanish at 0, and each term couples two consecutive coordinates.' },
       summary: 'a gradient reveals at most one new coordinate',
       scale: '1',
       mutants: { 'sum_{i=1}^{d} (g_i^2 if i > r else 0) = 0': 'claims that the gradient reveals no new coordinate' },
     },
     gap: {
       claim: 'f(0_d) - f(x) <= 2*d',
-      standing: 'derived: f(0) is negative, and each of the d terms of f is at least -2.',
+      provenance: { derived: 'f(0) is negative, and each of the d terms of f is at least -2.' },
       summary: 'the initial gap is O(d)',
       mutants: { '1': 'claims an initial gap that does not grow with d' },
     },
     smooth: {
       claim: '|∇f(x) - ∇f(y)| <= 55*|x - y|',
-      standing:
-        'derived: The Hessian is tridiagonal. From |Psi′| <= 3, |Psi″| <= 24, Phi <= 2, Phi′ <= 1 and |Phi″| <= 1, its diagonal entries are at most 49 and the others at most 3 in absolute value.',
+      provenance: {
+        derived:
+          'The Hessian is tridiagonal. From |Psi′| <= 3, |Psi″| <= 24, Phi <= 2, Phi′ <= 1 and |Phi″| <= 1, its diagonal entries are at most 49 and the others at most 3 in absolute value.',
+      },
       summary: 'the smoothness constant does not depend on d',
       mutants: {
         '|x - y|': {

@@ -22,8 +22,10 @@ export default theorem({
   claims: {
     distance: {
       claim: 'distSquared >= q^(2*k)*D^2*(1 - q^(2*(d - k))) when k < d',
-      standing:
-        'derived: The minimizer has the coordinates q^i, and after k gradients all coordinates beyond the k-th are still 0. So the squared distance is at least the sum of q^(2i) over k < i <= d, and D^2 is at most q^2/(1 - q^2).',
+      provenance: {
+        derived:
+          'The minimizer has the coordinates q^i, and after k gradients all coordinates beyond the k-th are still 0. So the squared distance is at least the sum of q^(2i) over k < i <= d, and D^2 is at most q^2/(1 - q^2).',
+      },
       tightness: { 0.6: nesterovFunction() },
       mutants: {
         '2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'twice the lower bound',
@@ -32,7 +34,7 @@ export default theorem({
     },
     gap: {
       claim: 'gap >= mu/2*q^(2*k)*D^2*(1 - q^(2*(d - k))) when k < d',
-      standing: 'derived: By strong convexity, the gap is at least mu/2 times the squared distance.',
+      provenance: { derived: 'By strong convexity, the gap is at least mu/2 times the squared distance.' },
       mutants: { 'L/2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'replaces mu by L' },
     },
   },

@@ -33,8 +33,10 @@ export default theorem({
     risk: 'expected optimality gap if the sign is s',
   },
   claim: 'max(risk(1), risk(-1)) >= G*R/(4*sqrt(T))',
-  standing:
-    'derived: The mean of the two risks is at least delta G R (1 - TV), where TV is the total variation distance between the two distributions of the answers. Their Hellinger affinity is (1 - delta^2)^(T/2), so TV <= sqrt(1 - (1 - delta^2)^T) <= delta sqrt(T) = 1/2.',
+  provenance: {
+    derived:
+      'The mean of the two risks is at least delta G R (1 - TV), where TV is the total variation distance between the two distributions of the answers. Their Hellinger affinity is (1 - delta^2)^(T/2), so TV <= sqrt(1 - (1 - delta^2)^T) <= delta sqrt(T) = 1/2.',
+  },
   proofIdea:
     'The two functions have their minimizers at opposite ends, so a method must find the sign of the slope. That ' +
     'means telling apart two coins whose biases differ by $1/(2\\sqrt{T})$. With $T$ tosses every test errs with ' +

@@ -42,8 +42,10 @@ export default theorem({
     M: 'the largest of these in size',
   },
   claim: '|tau*(p - q) - (a - b)/N|_inf <= M^2*exp(M/tau)/(N*tau)',
-  standing:
-    'derived: Let u = M/tau. Then N p_i = exp(a_i/tau - c), where c = log(mean_j exp(a_j/tau)) lies in [0, u^2/2] by Jensen’s inequality and Hoeffding’s lemma. As 1 + x <= exp(x) <= 1 + x + x^2 exp(|x|)/2, the number N p_i - 1 - a_i/tau lies in [-u^2/2, u^2 exp(u)/2]. So does N q_i - 1 - b_i/tau. Their difference is at most u^2 exp(u) in absolute value. Multiply by tau/N.',
+  provenance: {
+    derived:
+      'Let u = M/tau. Then N p_i = exp(a_i/tau - c), where c = log(mean_j exp(a_j/tau)) lies in [0, u^2/2] by Jensen’s inequality and Hoeffding’s lemma. As 1 + x <= exp(x) <= 1 + x + x^2 exp(|x|)/2, the number N p_i - 1 - a_i/tau lies in [-u^2/2, u^2 exp(u)/2]. So does N q_i - 1 - b_i/tau. Their difference is at most u^2 exp(u) in absolute value. Multiply by tau/N.',
+  },
   scale: '1',
   proofIdea:
     '$Np_i$ is $\\exp(a_i/\\tau - c)$, where $c$ is the logarithm of the mean of $\\exp(a_j/\\tau)$. With ' +

@@ -52,7 +52,7 @@ export default theorem({
   claims: {
     convergence: {
       claim: '|w_k - pinv(X)*X*v| <= (1 - mu/cosh(|v|)^2)^k*|v|',
-      standing: 'conjectured: the rate',
+      provenance: { conjectured: 'the rate' },
       scale: '1',
       tightness: { 0.8: symmetric() },
       mutants: {
@@ -73,8 +73,7 @@ export default theorem({
       claim:
         'E[mean_{i<=n} (1 if <u, U_i>*<v, U_i> <= 0 else 0)] <= p(beta) + p(pi/2 - beta)^m when min_i |<U_i, v>| > 0.001',
       summary: 'the transfer risk after m examples',
-      standing: 'phuong2019, Theorem 3',
-      seen: 'the first author’s copy',
+      provenance: { published: 'phuong2019, Theorem 3', versionRead: 'the first author’s copy' },
       tightness: { 0.49: symmetric() },
       mutants: { 'p(beta)*p(pi/2 - beta)^m': 'multiplies the two probabilities instead of adding them' },
     },

@@ -33,7 +33,7 @@ export default theorem({
     a: 'their place',
   },
   claim: '|s - y|^2 <= |w - y|^2 - |w - s|^2',
-  standing: 'charikar2024, Theorem 1',
+  provenance: { published: 'charikar2024, Theorem 1' },
   scale: '|w - y|^2',
   proofIdea:
     'The student is the projection of the teacher on a convex set that contains the truth. The angle there is ' +

@@ -40,8 +40,10 @@ export default theorem({
     eta: 'step size',
   },
   claim: '∇f(W_k) = ∇f(W_0) when |∇f(W_0)|_F < sigma',
-  standing:
-    'derived: While the first entry of W is w, the stochastic gradient is diagonal with the singular values w < sigma < ... < (n - 1) sigma. As r < n, the projection removes the first entry, so that entry of W stays w. The gradient depends on no other entry.',
+  provenance: {
+    derived:
+      'While the first entry of W is w, the stochastic gradient is diagonal with the singular values w < sigma < ... < (n - 1) sigma. As r < n, the projection removes the first entry, so that entry of W stays w. The gradient depends on no other entry.',
+  },
   proofIdea:
     'All $r$ leading directions of each noisy gradient are those of the noise. The projection on them removes all ' +
     'of the true gradient.',

@@ -24,7 +24,7 @@ export default theorem({
   testRanges: { m: '2..4', n: '2..4', r: '1..3', W: '[-3, 3]^(m x n)', B: '[-3, 3]^(m x r)', A: '[-1, 1]^(r x n)' },
   symbols: { W: 'the target', r: 'rank of the adapter', A: 'its first factor', B: 'its second' },
   claim: '|B*A - W|_F^2 >= sum_{i=r+1}^{min(m, n)} sigma_i(W)^2 when r < min(m, n)',
-  standing: 'eckart1936',
+  provenance: { published: 'eckart1936' },
   proofIdea:
     'The product vanishes on a space of dimension $n - r$. On an orthonormal basis of that space the error is the ' +
     'target itself. No such basis has less of its squared norm than the last singular vectors.',

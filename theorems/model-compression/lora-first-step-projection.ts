@@ -34,7 +34,9 @@ export default theorem({
   claims: {
     gain: {
       claim: 'E[-<G, D>] = eta*c^2*r/d*|G|_F^2',
-      standing: 'derived: As B_0 = 0, A does not move, and D = -eta c^2 G S^T S/d. The expectation of S^T S is r I.',
+      provenance: {
+        derived: 'As B_0 = 0, A does not move, and D = -eta c^2 G S^T S/d. The expectation of S^T S is r I.',
+      },
       mutants: {
         'eta*c^2*|G|_F^2': 'omits the factor r/d, as in full fine-tuning',
         'eta*c*r/d*|G|_F^2': 'replaces c^2 by the scaling factor c',
@@ -45,8 +47,10 @@ export default theorem({
     },
     size: {
       claim: 'E[|D|_F^2] = (eta*c^2*r/d)^2*(1 + (d - 1)/r)*|G|_F^2',
-      standing:
-        'derived: D = -eta c^2 G S^T S/d, and S^T S is a sum of r independent matrices s s^T with the expectation I and the square d s s^T. So the expectation of (S^T S)^2 is (r d + r (r - 1)) I.',
+      provenance: {
+        derived:
+          'D = -eta c^2 G S^T S/d, and S^T S is a sum of r independent matrices s s^T with the expectation I and the square d s s^T. So the expectation of (S^T S)^2 is (r d + r (r - 1)) I.',
+      },
       summary: 'at a low rank most of the step is noise',
       mutants: { '(eta*c^2*r/d)^2*|G|_F^2': 'omits the variance of the random projection' },
     },

@@ -47,8 +47,10 @@ export default theorem({
   claims: {
     sufficient: {
       claim: 'P[needed <= ceil(log(2/(eps^2*delta))/log(4/3))] >= 1 - delta when m == 0',
-      standing:
-        'derived: Let v be the fraction of the targets within eps/2 of a subset sum. A new number covers each other target with probability at least v/2, and we count at most v of new coverage. So the odds (1 - v)/v, initially below 1/eps, shrink by 3/4 in expectation. A target that is missed by eps keeps them above eps/2; apply Markov’s inequality.',
+      provenance: {
+        derived:
+          'Let v be the fraction of the targets within eps/2 of a subset sum. A new number covers each other target with probability at least v/2, and we count at most v of new coverage. So the odds (1 - v)/v, initially below 1/eps, shrink by 3/4 in expectation. A target that is missed by eps keeps them above eps/2; apply Markov’s inequality.',
+      },
       mutants: {
         'log(2/(eps^2*delta))/log(4/3)/4': {
           counterexample: allRandom(),
@@ -66,7 +68,7 @@ export default theorem({
     necessary: {
       claim: 'needed >= log2(1/(2*eps))',
       summary: 'a logarithmic number is necessary',
-      standing: 'derived: The 2^N subset sums each cover an interval of length 2 eps.',
+      provenance: { derived: 'The 2^N subset sums each cover an interval of length 2 eps.' },
       tightness: { 0.97: binary() },
       mutants: { '1/(2*eps)': 'claims that the count grows like 1/eps instead of log(1/eps)' },
     },

@@ -44,7 +44,7 @@ export default theorem({
   claims: {
     least: {
       claim: 'f(z) >= w_q^2/(2*G_qq)',
-      standing: 'hassibi1993',
+      provenance: { published: 'hassibi1993' },
       attainedAt: correlatedInputs,
       mutants: {
         'H_qq*w_q^2/2': {
@@ -55,7 +55,7 @@ export default theorem({
     },
     surgeon: {
       claim: 'f(s) = w_q^2/(2*G_qq)',
-      standing: 'hassibi1993',
+      provenance: { published: 'hassibi1993' },
       scale: 'H_qq*|w|^2',
       summary: 'and one change of the others costs no more',
       mutants: { 'H_qq*w_q^2/2': 'uses the cost of removing the weight without adjusting the others' },

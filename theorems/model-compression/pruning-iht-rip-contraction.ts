@@ -62,7 +62,7 @@ export default theorem({
     rho: '$\\rho$ the rate',
   },
   claim: '|x_k - w| <= rho^k*|w| + 2.18*|e|/(1 - rho) when rho < 1',
-  standing: 'foucart2013, Theorem 6.18',
+  provenance: { published: 'foucart2013, Theorem 6.18' },
   proofIdea:
     'On sparse vectors the data are nearly an isometry, so a gradient step lands near the true weights on the ' +
     'entries that matter. Keeping the largest entries makes that error larger by a constant factor at most.',

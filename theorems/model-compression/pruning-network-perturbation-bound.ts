@@ -32,8 +32,10 @@ export default theorem({
     z: 'outputs of the perturbed layers',
   },
   claim: '|z_k - y_k| <= |x|*(prod_{l<=k} (|W_l|_2 + |U_l|_2) - prod_{l<=k} |W_l|_2)',
-  standing:
-    'derived: ReLU is 1-Lipschitz and vanishes at 0. So layer l multiplies the error by at most |W_l| + |U_l|, and adds at most |U_l| |x| prod_{j<l} |W_j|. The claim follows by induction over the layers.',
+  provenance: {
+    derived:
+      'ReLU is 1-Lipschitz and vanishes at 0. So layer l multiplies the error by at most |W_l| + |U_l|, and adds at most |U_l| |x| prod_{j<l} |W_j|. The claim follows by induction over the layers.',
+  },
 
   proofIdea:
     'Perturb one layer at a time. The later layers amplify each change by at most the product of their norms, and ' +

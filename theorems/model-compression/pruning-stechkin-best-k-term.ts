@@ -29,7 +29,7 @@ export default theorem({
     c: 'the constant',
   },
   claim: '|x - y|_q <= c*s^(1/q - 1/p)*|x|_p',
-  standing: 'foucart2013, Theorem 2.5',
+  provenance: { published: 'foucart2013, Theorem 2.5' },
   proofIdea:
     'No removed $|x_i|^p$ exceeds the mean $A/s$ of those that are kept. So if the removed ones add up to $B$, ' +
     'their $q$-th powers add up to at most $(A/s)^{q/p - 1}B$. For a given $A + B$ that is largest where $B$ has ' +

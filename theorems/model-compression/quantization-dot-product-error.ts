@@ -29,8 +29,10 @@ export default theorem({
   claims: {
     random: {
       claim: 'E[<s - w, x>^2] <= q^2/4*|x|^2',
-      standing:
-        'derived: The errors s_i - w_i are independent with the mean 0, so their variances add up with the weights x_i^2. A weight that is rounded up with probability p has the variance q^2 p (1 - p) <= q^2/4.',
+      provenance: {
+        derived:
+          'The errors s_i - w_i are independent with the mean 0, so their variances add up with the weights x_i^2. A weight that is rounded up with probability p has the variance q^2 p (1 - p) <= q^2/4.',
+      },
       attainedAt: cellMidpoints,
       mutants: { 'q^2/12*|x|^2': 'uses the variance q^2/12 of a uniformly distributed rounding error' },
       without: {
@@ -43,14 +45,16 @@ export default theorem({
     },
     nearest: {
       claim: '|<r - w, x>| <= q/2*|x|_1',
-      standing: 'derived: Each |r_i - w_i| is at most q/2. Use Hölder’s inequality.',
+      provenance: { derived: 'Each |r_i - w_i| is at most q/2. Use Hölder’s inequality.' },
       attainedAt: cellMidpoints,
       mutants: { 'q/2*|x|': 'replaces the l1 norm by the Euclidean norm, as if the rounding errors canceled' },
     },
     unbiased: {
       claim: 'E[<s - w, x>] = 0',
-      standing:
-        'derived: If w_i = a q + b with 0 <= b < q, then s_i is (a + 1) q for b of the q values of u_i, and a q for the others. So E[s_i] = w_i.',
+      provenance: {
+        derived:
+          'If w_i = a q + b with 0 <= b < q, then s_i is (a + 1) q for b of the q values of u_i, and a q for the others. So E[s_i] = w_i.',
+      },
       mutants: { 'E[<r - w, x>] = 0': 'claims that rounding to the nearest grid point is also unbiased' },
     },
   },

@@ -49,7 +49,7 @@ export default theorem({
   claims: {
     error: {
       claim: "(w - q)'*H*(w - q) <= tr(D)/4",
-      standing: 'chee2023',
+      provenance: { published: 'chee2023' },
       attainedAt: half,
       mutants: {
         'tr(D)/12': { counterexample: half, reason: 'claims the average error tr(D)/12 for the worst weights' },
@@ -64,7 +64,7 @@ export default theorem({
     },
     traces: {
       claim: 'tr(D) <= tr(H)',
-      standing: 'chee2023',
+      provenance: { published: 'chee2023' },
       attainedAt: half,
       mutants: {
         'tr(D) >= tr(H)': { counterexample: correlated, reason: 'claims that feedback never lowers the trace' },
@@ -73,8 +73,10 @@ export default theorem({
     meanAbove: {
       claim: "E[(v - r)'*H*(v - r)] <= (1 + 2/N^2)*tr(D)/12",
       summary: 'the average error with feedback',
-      standing:
-        'derived: The error is the sum of D_jj e_j^2, where e_j is the error of the j-th rounding. Given the earlier weights, e_j is uniform on N points with spacing 1/N. So its variance is (1 - 1/N^2)/12, and its mean is at most 1/(2N) in absolute value.',
+      provenance: {
+        derived:
+          'The error is the sum of D_jj e_j^2, where e_j is the error of the j-th rounding. Given the earlier weights, e_j is uniform on N points with spacing 1/N. So its variance is (1 - 1/N^2)/12, and its mean is at most 1/(2N) in absolute value.',
+      },
       scale: 'tr(H)',
       tightness: { 0.99: correlated },
       mutants: {
@@ -93,8 +95,9 @@ export default theorem({
     },
     meanBelow: {
       claim: "E[(v - r)'*H*(v - r)] >= (1 - 1/N^2)*tr(D)/12",
-      standing:
-        'derived: In the derivation of the claim `meanAbove`, the second moment of e_j is at least its variance.',
+      provenance: {
+        derived: 'In the derivation of the claim `meanAbove`, the second moment of e_j is at least its variance.',
+      },
       scale: 'tr(H)',
       tightness: { 0.99: firstDominates },
       mutants: {
@@ -107,7 +110,9 @@ export default theorem({
     nearest: {
       claim: "E[(v - p)'*H*(v - p)] = (1 - 1/N^2)*tr(H)/12 when mod(N, 2) = 0",
       summary: 'the average error of rounding to nearest',
-      standing: 'derived: For even N the rounding errors are independent, with mean 0 and variance (1 - 1/N^2)/12.',
+      provenance: {
+        derived: 'For even N the rounding errors are independent, with mean 0 and variance (1 - 1/N^2)/12.',
+      },
       scale: 'tr(H)',
       mutants: {
         '(1 - 1/N^2)*tr(D)/12': {

@@ -42,8 +42,10 @@ export default theorem({
     excess: '$\\mathbb{E}[\\frac{1}{k} \\sum_{j < k} f(x_j)] - f^\\star$ mean gap of the first k points [F]',
   },
   claim: 'excess <= D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/2',
-  standing:
-    'derived: From a grid point, unbiased rounding of a step s adds a variance of at most q |s_i| in coordinate i, so at most q eta sqrt(d) G in total. Add this term to the usual recursion of the squared distance, and divide by 2 eta.',
+  provenance: {
+    derived:
+      'From a grid point, unbiased rounding of a step s adds a variance of at most q |s_i| in coordinate i, so at most q eta sqrt(d) G in total. Add this term to the usual recursion of the squared distance, and divide by 2 eta.',
+  },
 
   proofIdea:
     'Stochastic rounding does not change the expected step. From a grid point it adds a variance of at most $q$ ' +

@@ -53,8 +53,10 @@ export default theorem({
     c: 'the least of them',
   },
   claim: '|<V_1, y_T>/<V_2, y_T>| <= ((1 + c/d_2)/(1 + c/d_1))^T*|<V_1, z>/<V_2, z>|',
-  standing:
-    'derived: Round t divides <V_i, y> by 1 + lambda_t/d_i. So it multiplies the quotient by (1 + lambda_t/d_2)/(1 + lambda_t/d_1). As d_1 <= d_2, this factor does not increase with lambda_t, which is at least c.',
+  provenance: {
+    derived:
+      'Round t divides <V_i, y> by 1 + lambda_t/d_i. So it multiplies the quotient by (1 + lambda_t/d_2)/(1 + lambda_t/d_1). As d_1 <= d_2, this factor does not increase with lambda_t, which is at least c.',
+  },
   proofIdea:
     'Ridge regression multiplies the part of the labels along an eigenvector by $d_i/(d_i + \\lambda)$, and each ' +
     'round does so to the answers of the last. The quotient of two such factors decreases as the penalty grows.',

@@ -24,7 +24,7 @@ export default theorem({
   claims: {
     unbiased: {
       claim: '(1 - p)*below + p*(below + q) = x',
-      standing: 'gupta2015',
+      provenance: { published: 'gupta2015' },
       scale: 'q + |x|',
       without: {
         p: {
@@ -36,14 +36,15 @@ export default theorem({
     },
     variance: {
       claim: 'variance = q^2*p*(1 - p)',
-      standing:
-        'derived: The rounded value is one of two points at the distance q, and is the upper one with probability p.',
+      provenance: {
+        derived: 'The rounded value is one of two points at the distance q, and is the upper one with probability p.',
+      },
       scale: 'q*(q + |x|)',
       mutants: { 'q^2*p': 'omits the factor 1 - p' },
     },
     worst: {
       claim: 'variance <= q^2/4',
-      standing: 'derived: By the claim `variance`, since p (1 - p) <= 1/4.',
+      provenance: { derived: 'By the claim `variance`, since p (1 - p) <= 1/4.' },
       attainedAt: onUnitGrid(0.5),
       mutants: { 'q^2/12': 'uses the variance q^2/12 of a uniformly distributed rounding error' },
     },

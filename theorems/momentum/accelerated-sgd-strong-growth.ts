@@ -19,7 +19,7 @@ export default theorem({
   parameters: { eta: '1/(rho*L)', tau: 'sqrt(mu/L)/rho' },
   symbols: { tau: '$\\tau$ rate of convergence', rho: 'constant of the strong growth condition' },
   claim: 'E[gap + mu/2*anchorSquared] <= (1 - tau)^k*(Delta + mu/2*D^2)',
-  standing: 'derived: See the proof. The source states the bound for the gap alone.',
+  provenance: { derived: 'See the proof. The source states the bound for the gap alone.' },
 
   testRanges: { T: '1..6' },
   proof: {

@@ -18,8 +18,10 @@ export default theorem({
   when: 'D > 0',
   symbols: { gamma: '$\\gamma$ base step size [X^2/F]' },
   claim: 'E[gap] <= 4*L*D^2/(T*(T + 2)) + 4*D*sqrt(sigma2/T) when k == T',
-  standing:
-    'derived: By convexity and the descent lemma, a step increases the mean of gamma k (k + 2) (f(x) - f*)/4 + |z - x*|^2/2 by at most gamma^2 sigma^2 (k + 2)^2/4. So the expected gap is at most 2 D^2/(gamma T (T + 2)) + gamma sigma^2 (T + 2)^2/(3 T). Insert gamma, and use T + 2 <= 3 T.',
+  provenance: {
+    derived:
+      'By convexity and the descent lemma, a step increases the mean of gamma k (k + 2) (f(x) - f*)/4 + |z - x*|^2/2 by at most gamma^2 sigma^2 (k + 2)^2/4. So the expected gap is at most 2 D^2/(gamma T (T + 2)) + gamma sigma^2 (T + 2)^2/(3 T). Insert gamma, and use T + 2 <= 3 T.',
+  },
   proofIdea:
     'The potential of Nesterov’s method weighs the gap by about $\\gamma k^2$. The noise adds about ' +
     '$\\gamma^2 k^2 \\sigma^2$ to it in each step. A base step size of order $T^{-3/2}$ balances their sum against ' +

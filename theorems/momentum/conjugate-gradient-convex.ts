@@ -11,8 +11,10 @@ export default theorem({
   assumes: ['quadratic', 'convex', 'smooth(L)', 'minimizer'],
   method: conjugateGradient,
   claim: 'gap <= L*D^2/(2*(2*k + 1)^2)',
-  standing:
-    'derived: The method minimizes f over the Krylov space. So for every polynomial P of degree k with P(0) = 1, the gap is at most D^2/2 times the maximum of h P(h)^2 on [0, L]. With h = L sin(t)^2, the function P = sin((2k + 1) t)/((2k + 1) sin(t)) is such a polynomial, and h P^2 <= L/(2k + 1)^2.',
+  provenance: {
+    derived:
+      'The method minimizes f over the Krylov space. So for every polynomial P of degree k with P(0) = 1, the gap is at most D^2/2 times the maximum of h P(h)^2 on [0, L]. With h = L sin(t)^2, the function P = sin((2k + 1) t)/((2k + 1) sin(t)) is such a polynomial, and h P^2 <= L/(2k + 1)^2.',
+  },
 
   proofIdea:
     'The error is the best polynomial of the Hessian times the first error. A Chebyshev polynomial of degree $2k + 1$ ' +

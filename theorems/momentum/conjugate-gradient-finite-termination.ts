@@ -21,7 +21,7 @@ export default theorem({
   testRanges: { T: '1..8' },
   symbols: { m: 'number of different curvatures' },
   claim: 'gradNorm = 0 when k >= m',
-  standing: 'nocedal2006, Theorem 5.4',
+  provenance: { published: 'nocedal2006, Theorem 5.4' },
   scale: 'gradNorm0',
   proofIdea:
     'The method takes the best polynomial of the Hessian with the value 1 at 0. One of degree $m$ vanishes at all ' +

@@ -47,8 +47,10 @@ export default theorem({
     stepSizes: {
       claim: '1/p <= p*(k + 1/2)',
       summary: 'the inequality that turns the first claim into the printed bound for s = 2',
-      standing:
-        'derived: Each iteration multiplies (k + 1/2) p^2 by 1 - 1/(2k + 2)^2. So it decreases, and by the product of Wallis its limit is 1.',
+      provenance: {
+        derived:
+          'Each iteration multiplies (k + 1/2) p^2 by 1 - 1/(2k + 2)^2. So it decreases, and by the product of Wallis its limit is 1.',
+      },
       mutants: { 'p*(k + 1/4)': 'replaces 1/2 by 1/4, for which the product increases to 1' },
     },
   },
@@ -57,7 +59,8 @@ export default theorem({
       source: 'defazio2021, Theorem 2',
       erratum: {
         kind: 'slip',
-        seen: 'Proceedings of Machine Learning Research, volume 157 (2021), page 8 of the paper, and its supplement.',
+        versionRead:
+          'Proceedings of Machine Learning Research, volume 157 (2021), page 8 of the paper, and its supplement.',
         setting:
           'The step size is ηp with p = Γ(k + 1/2)/Γ(k + 1), and the new point has the weight 1/(k + s). The ' +
           'source prints s = 1. Its R is the radius of the smallest ball around the origin that contains the ' +

@@ -15,8 +15,10 @@ export default theorem({
   testRanges: { T: '40..80' },
   symbols: { P: 'steps between two restarts' },
   claim: 'gap <= exp(-k/P) * Delta when mod(k, P) == 0',
-  standing:
-    'derived: By momentum/nesterov-convex, P steps from a point at the distance R from the nearest minimizer leave a gap of at most 2 L R^2/(P + 1)^2. By quadratic growth, R^2 is at most 2/mu times the gap at that point. So each cycle multiplies the gap by at most 4 kappa/(P + 1)^2 <= 1/e, and ends in the initial sublevel set.',
+  provenance: {
+    derived:
+      'By momentum/nesterov-convex, P steps from a point at the distance R from the nearest minimizer leave a gap of at most 2 L R^2/(P + 1)^2. By quadratic growth, R^2 is at most 2/mu times the gap at that point. So each cycle multiplies the gap by at most 4 kappa/(P + 1)^2 <= 1/e, and ends in the initial sublevel set.',
+  },
   proofIdea:
     'A run of $P$ steps leaves a gap of at most $2LD^2/(P + 1)^2$. By quadratic growth $D^2$ is at most $2/\\mu$ ' +
     'times the gap at its start. So each run divides the gap by $e$ at least.',

@@ -17,7 +17,7 @@ export default theorem({
   where: { W: 'L*D^2/2 * (beta/(1 - beta) + 1/h)/min(1, 2 - h)' },
   symbols: { h: 'step in units of (1 - beta)/L', W: 'what the start and the momentum weigh' },
   claim: 'avgGap <= W/k when k >= 1',
-  standing: 'ghadimi2015, Theorem 1',
+  provenance: { published: 'ghadimi2015, Theorem 1' },
   proofIdea:
     'Follow the point to which momentum would still carry the run: it takes plain gradient steps. Expand its ' +
     'squared distance to the minimizer. By convexity, what it is ahead adds differences of the loss, which ' +

@@ -41,8 +41,10 @@ export default theorem({
     x: 'iterates of the heavy ball',
   },
   claim: 'x_k = c_k when kappa >= 9 + 4*sqrt(5)',
-  standing:
-    'derived: The source shows that this function has the cycle if eta^2 - (2 beta + 1 + (2 + beta)/kappa) eta + 3 (1 + beta + beta^2)/kappa <= 0. With s = sqrt(kappa) and these parameters, the left side is a negative multiple of (s^2 - 4s - 1)(3s^2 + 4s - 3), so the condition is s >= 2 + sqrt(5).',
+  provenance: {
+    derived:
+      'The source shows that this function has the cycle if eta^2 - (2 beta + 1 + (2 + beta)/kappa) eta + 3 (1 + beta + beta^2)/kappa <= 0. With s = sqrt(kappa) and these parameters, the left side is a negative multiple of (s^2 - 4s - 1)(3s^2 + 4s - 3), so the condition is s >= 2 + sqrt(5).',
+  },
   proofIdea:
     'A cycle through three points fixes the gradients there. For this tuning they fit a smooth strongly convex ' +
     'function exactly if $\\kappa - 4\\sqrt{\\kappa} \\ge 1$.',

@@ -19,8 +19,10 @@ export default theorem({
   when: 'kappa > 1',
   symbols: { q: 'contraction factor' },
   claim: 'dist <= (1 + (1 + q)*k) * q^k * D',
-  standing:
-    'derived: Along an eigenvector with the eigenvalue lambda, the error is q^k (U_k(c) - q U_{k-1}(c)) times its initial value, where U_k is the Chebyshev polynomial of the second kind and c = (1 + beta - eta lambda)/(2q) lies in [-1, 1]. There |U_k| <= k + 1.',
+  provenance: {
+    derived:
+      'Along an eigenvector with the eigenvalue lambda, the error is q^k (U_k(c) - q U_{k-1}(c)) times its initial value, where U_k is the Chebyshev polynomial of the second kind and c = (1 + beta - eta lambda)/(2q) lies in [-1, 1]. There |U_k| <= k + 1.',
+  },
 
   proofSketch: [
     {

@@ -17,8 +17,10 @@ export default theorem({
   testRanges: { beta: '[0, 0.95]', c: '[0.01, 0.99]' },
   symbols: { c: 'step size in units of the longest stable one' },
   claim: 'Var[x] = eta*(1 + beta)/((1 - beta)*h*(2*(1 + beta) - eta*h))',
-  standing:
-    'derived: The error follows e+ = u e - v e- - eta xi, with u = 1 + beta - eta h and v = beta. This is stable, as |v| < 1 and |u| < 1 + v. The stationary variance V and the covariance C of consecutive errors satisfy C = u V - v C and V = (u^2 + v^2) V - 2 u v C + eta^2. So V = eta^2 (1 + v)/((1 - v)(1 + v - u)(1 + v + u)).',
+  provenance: {
+    derived:
+      'The error follows e+ = u e - v e- - eta xi, with u = 1 + beta - eta h and v = beta. This is stable, as |v| < 1 and |u| < 1 + v. The stationary variance V and the covariance C of consecutive errors satisfy C = u V - v C and V = (u^2 + v^2) V - 2 u v C + eta^2. So V = eta^2 (1 + v)/((1 - v)(1 + v - u)(1 + v + u)).',
+  },
   proofIdea:
     'The error is an autoregression of order two. At rest, its variance and its covariances over one and two steps ' +
     'solve three linear equations.',

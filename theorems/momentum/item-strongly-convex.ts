@@ -20,7 +20,7 @@ export default theorem({
   where: { q: 'mu/L', A: 'A0 = 0, A+ = ((1 + q)*A + 2*(1 + sqrt((1 + A)*(1 + q*A)))) / (1 - q)^2' },
   symbols: { q: 'inverse condition number', A: 'grows by a factor of about (1 - sqrt(q))^-2 a step' },
   claim: 'distSquared <= D^2 / (1 + q*A) when q*A <= 1e12',
-  standing: 'taylor2022, Theorem 3',
+  provenance: { published: 'taylor2022, Theorem 3' },
   proofIdea:
     'A potential weighs the squared distance by $1 + qA$, and adds a term that smoothness and strong convexity keep ' +
     'positive. Two interpolation inequalities a step show that it never grows. The steps are those that let $A$ ' +

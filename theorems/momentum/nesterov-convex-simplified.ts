@@ -21,7 +21,7 @@ export default theorem({
   claims: {
     exact: {
       claim: 'gap <= 2*L*D^2 / (k^2 + 5*k + 6) when k >= 1',
-      standing: 'conjectured: the exact constant, which is computed for each k',
+      provenance: { conjectured: 'the exact constant, which is computed for each k' },
       attainedAt: ({ T }) => worstCaseHuber(T),
       mutants: {
         '2*L*D^2 / (k^2 + 5*k + 7)': 'increases the denominator by 1',

@@ -40,7 +40,7 @@ export default theorem({
     gap: '$f(x) - f^\\star$ loss above its minimum [F]',
   },
   claim: 'gap <= 2*D^2/t^2',
-  standing: 'su2016',
+  provenance: { published: 'su2016' },
   proofIdea:
     'By convexity, $t^2(f(x) - f^\\star) + 2\\|x + t\\dot x/2 - x^\\star\\|^2$ never grows along the motion. ' +
     'Initially it is $2D^2$.',

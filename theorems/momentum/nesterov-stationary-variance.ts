@@ -21,8 +21,10 @@ export default theorem({
   claims: {
     floor: {
       claim: 'Var[x] = eta^2*(1 + beta*a)/(q*(1 - beta*a)*(2 - q + 2*beta*a)) when q <= 4/3',
-      standing:
-        'derived: The error follows e+ = u e - v e- - eta xi, with u = (1 + beta) a and v = beta a, and is stable by the claim `stable`. As in momentum/heavy-ball-stationary-variance, its variance is eta^2 (1 + v)/((1 - v)(1 + v - u)(1 + v + u)).',
+      provenance: {
+        derived:
+          'The error follows e+ = u e - v e- - eta xi, with u = (1 + beta) a and v = beta a, and is stable by the claim `stable`. As in momentum/heavy-ball-stationary-variance, its variance is eta^2 (1 + v)/((1 - v)(1 + v - u)(1 + v + u)).',
+      },
       mutants: {
         'eta*(1 + beta)/((1 - beta)*h*(2*(1 + beta) - q))': 'uses the stationary variance of the heavy ball method',
         'eta/(2*h*(1 - beta))': 'uses the small-step approximation: SGD with the step size eta/(1 - beta)',
@@ -36,8 +38,10 @@ export default theorem({
     },
     stable: {
       claim: 'x -> x* <=> q < 1 + 1/(1 + 2*beta)',
-      standing:
-        'derived: The characteristic polynomial is z^2 - (1 + beta) a z + beta a. Its roots are inside the unit circle exactly if beta a < 1 and it is positive at 1 and -1. The first two conditions always hold, and the third is 1 + (1 + 2 beta) a > 0.',
+      provenance: {
+        derived:
+          'The characteristic polynomial is z^2 - (1 + beta) a z + beta a. Its roots are inside the unit circle exactly if beta a < 1 and it is positive at 1 and -1. The first two conditions always hold, and the third is 1 + (1 + 2 beta) a > 0.',
+      },
       mutants: { 'q < 2': 'uses the stability limit of gradient descent' },
     },
   },

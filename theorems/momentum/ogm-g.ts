@@ -16,7 +16,7 @@ export default theorem({
   where: { theta: '(1 + sqrt(1 + 8*tk^2))/2' },
   symbols: { theta: '$\\theta_0$ weight of the first step, from the momentum weights t of Nesterov' },
   claim: 'gradSquared <= 2*L*Delta / theta^2 when k == T',
-  standing: 'kim2021, Theorem 6.1',
+  provenance: { published: 'kim2021, Theorem 6.1' },
   proofIdea:
     'It is the optimized gradient method with its steps in reverse order. The weights of that proof, read backwards ' +
     'and inverted, bound the gradient by the first gap.',

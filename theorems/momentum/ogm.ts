@@ -18,7 +18,7 @@ export default theorem({
   where: { theta: '(1 + sqrt(1 + 8*tk^2))/2' },
   symbols: { theta: '$\\theta_T$ weight of the last step, from the momentum weights t of Nesterov' },
   claim: 'gap <= L*D^2 / (2*theta^2) when k == T',
-  standing: 'kim2016, Theorem 2',
+  provenance: { published: 'kim2016, Theorem 2' },
   proofIdea:
     'Nesterov’s proof uses plain convexity where a smooth convex function gives a squared difference of gradients ' +
     'more. Spending it lets the extrapolated point take steps twice as long. The same kind of potential then has ' +

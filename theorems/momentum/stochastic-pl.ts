@@ -14,8 +14,9 @@ export default theorem({
   where: ['0 <= beta < 1', '0 < alpha <= (1 - beta)/(2*L)'],
   symbols: { alpha: 'step size [X^2/F]' },
   claim: 'E[gap] <= 2*(1 - alpha*mu)^k*Delta + 2*alpha*L*sigma2/mu',
-  standing:
-    'derived: See the proof. The point x - alpha beta m/(1 - beta) takes plain SGD steps with the gradients at x.',
+  provenance: {
+    derived: 'See the proof. The point x - alpha beta m/(1 - beta) takes plain SGD steps with the gradients at x.',
+  },
 
   proof: {
     assuming: ['mu <= L'],

@@ -21,7 +21,7 @@ export default theorem({
   ],
   testRanges: { T: '1..8' },
   claim: 'E[meanGradSquared] <= (4*L*Delta + (3 + 2*log(k))*zeta2)/k^(2/3) when k >= 1',
-  standing: 'derived: docs/explanation/derivations.md#storm',
+  provenance: { derived: 'docs/explanation/derivations.md#storm' },
   proofIdea:
     'Two gradients of one example carry the estimate along with an error in proportion to the step, and fresh noise ' +
     'enters only with the weight $k^{-2/3}$. Take $f$ plus the squared error of the estimate over $8L^2\\eta$, for ' +

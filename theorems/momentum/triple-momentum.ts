@@ -20,7 +20,7 @@ export default theorem({
   symbols: { rho: '$\\rho$ contraction factor' },
   when: 'kappa > 1',
   claim: 'gap <= L*kappa/2 * rho^(2*k) * D^2 when k >= 1',
-  standing: 'vanscoy2018, Theorem 1',
+  provenance: { published: 'vanscoy2018, Theorem 1' },
   proofIdea:
     'A potential adds the squared distance of an extrapolated point to a term that smoothness and strong convexity ' +
     'keep positive. Two interpolation inequalities show that a step multiplies it by $\\rho^2$ at most. Smoothness ' +

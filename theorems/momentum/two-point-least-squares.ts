@@ -30,7 +30,7 @@ export default theorem({
     'heavy ball': {
       claim: 'max(rho(B(1)), rho(B(1/kappa))) >= 1 - 2*(1 + beta)/kappa',
       summary: 'for every step size and momentum',
-      standing: 'derived: docs/explanation/derivations.md#momentum-on-two-examples',
+      provenance: { derived: 'docs/explanation/derivations.md#momentum-on-two-examples' },
       tightness: { 0.99: tunedParameters() },
       mutants: {
         '1 - (2 + beta)/kappa': {
@@ -42,7 +42,7 @@ export default theorem({
     stable: {
       claim: 'rho(B(1)) < 1 <=> eta < 1 - beta^2',
       summary: 'momentum reduces the largest stable step size',
-      standing: 'derived: docs/explanation/derivations.md#momentum-on-two-examples',
+      provenance: { derived: 'docs/explanation/derivations.md#momentum-on-two-examples' },
       mutants: {
         'eta < 1 + beta': {
           counterexample: on({ kappa: 10, eta: 1, beta: 0.5 }),

@@ -31,7 +31,7 @@ export default theorem({
     noise: 'term of the step size',
   },
   claim: 'E[meanGap] <= start + noise when k >= 1',
-  standing: 'yang2016',
+  provenance: { published: 'yang2016' },
   proofIdea:
     'Follow the point to which momentum would still carry the run: it takes plain steps of SGD, $1/(1 - \\beta)$ ' +
     'times as long. Expand its squared distance to the minimizer. By convexity, what it is ahead adds differences ' +

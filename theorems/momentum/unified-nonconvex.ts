@@ -25,7 +25,7 @@ export default theorem({
     noise: 'term of the noise and the momentum',
   },
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
-  standing: 'yan2018',
+  provenance: { published: 'yan2018' },
 
   proofIdea:
     'The auxiliary point $x + \\frac{\\beta}{1 - \\beta}(x - y)$ takes plain SGD steps, so apply the descent lemma ' +

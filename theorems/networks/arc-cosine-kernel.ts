@@ -30,7 +30,7 @@ export default theorem({
   claims: {
     product: {
       claim: 'E[K] = |x|*|y|*(sin(theta) + (pi - theta)*cos(theta))/(2*pi)',
-      standing: 'cho2009',
+      provenance: { published: 'cho2009' },
       samplingBound: 'Var[K] <= 3*|x|^2*|y|^2/16',
       mutants: {
         '|x|*|y|*(sin(theta) + pi - theta)/(2*pi)': {
@@ -52,7 +52,7 @@ export default theorem({
     },
     share: {
       claim: 'E[S] = (pi - theta)/(2*pi)',
-      standing: 'cho2009',
+      provenance: { published: 'cho2009' },
       samplingBound: '0 <= S <= 1',
       mutants: {
         '(1 + cos(theta))/4': {

@@ -29,15 +29,17 @@ export default theorem({
   claims: {
     length: {
       claim: '|∇f(x)|^2 = (|g|^2 - m*mu(g)^2 - <g, z(x)>^2/m)/s(x)^2',
-      standing:
-        'derived: By the second claim, the gradient is g/s projected orthogonally to 1 and z. These two vectors are orthogonal and have the squared norm m.',
+      provenance: {
+        derived:
+          'By the second claim, the gradient is g/s projected orthogonally to 1 and z. These two vectors are orthogonal and have the squared norm m.',
+      },
       scale: '|g|^2',
       mutants: { '|g|^2/s(x)^2': 'omits the two components that normalization removes' },
     },
     gradient: {
       claim: '∇f(x) = (g - mu(g) - <g, z(x)>*z(x)/m)/s(x)',
       summary: 'the gradient itself',
-      standing: 'derived: Apply the chain rule, with ∇mu = 1/m and ∇s = z/m.',
+      provenance: { derived: 'Apply the chain rule, with ∇mu = 1/m and ∇s = z/m.' },
       scale: '|g|',
       mutants: {
         '∇f(x) = (g - mu(g))/s(x)': 'omits the derivative of the standard deviation',

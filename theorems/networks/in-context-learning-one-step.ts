@@ -37,8 +37,10 @@ export default theorem({
     away: '$\\|Q - \\frac{n}{n + d + 1} I\\|_F^2$ squared distance from that step',
   },
   claim: 'error = d*(d + 1)/(n + d + 1) + (n + d + 1)/n*away',
-  standing:
-    'derived: With S = mean_i x_i x_i^T the error is w^T (S Q - I) x, whose mean square is E|S Q - I|_F^2. For normal inputs E[S] = I and E[S^2] = c I with c = (n + d + 1)/n. This gives c |Q|_F^2 - 2 tr(Q) + d = c |Q - I/c|_F^2 + d - d/c.',
+  provenance: {
+    derived:
+      'With S = mean_i x_i x_i^T the error is w^T (S Q - I) x, whose mean square is E|S Q - I|_F^2. For normal inputs E[S] = I and E[S^2] = c I with c = (n + d + 1)/n. This gives c |Q|_F^2 - 2 tr(Q) + d = c |Q - I/c|_F^2 + d - d/c.',
+  },
   proofIdea:
     'The error is $w^T(SQ - I)x$, with $S = X^T X/n$. For normal inputs $\\mathbb{E}[S] = I$ and ' +
     '$\\mathbb{E}[S^2] = (n + d + 1)I/n$.',

@@ -17,7 +17,7 @@ export default theorem({
   claims: {
     largest: {
       claim: 'E[sigmaMax(A)] <= sqrt(N) + sqrt(n)',
-      standing: 'davidson2001, Theorem II.13',
+      provenance: { published: 'davidson2001, Theorem II.13' },
       samplingBound: 'Var[sigmaMax(A)] <= 1',
       tightness: { 0.9: tallMatrix },
       mutants: { 'sqrt(N + n)': { counterexample: tallMatrix, reason: 'replaces sqrt(N) + sqrt(n) by sqrt(N + n)' } },
@@ -31,7 +31,7 @@ export default theorem({
     },
     tail: {
       claim: 'P[sigmaMax(A) <= sqrt(N) + sqrt(n) + sqrt(2*log(1/delta))] >= 1 - delta',
-      standing: 'davidson2001, Theorem II.13',
+      provenance: { published: 'davidson2001, Theorem II.13' },
       summary: 'and it hardly ever is much larger',
       mutants: {
         'sqrt(N) + sqrt(n)/2': {
@@ -42,7 +42,7 @@ export default theorem({
     },
     smallest: {
       claim: 'E[sigmaMin(A)] >= sqrt(N) - sqrt(n)',
-      standing: 'davidson2001, Theorem II.13',
+      provenance: { published: 'davidson2001, Theorem II.13' },
       samplingBound: 'Var[sigmaMin(A)] <= 1',
       mutants: {
         'sqrt(N)': { counterexample: tallMatrix, reason: 'omits the term sqrt(n), as if the columns were orthogonal' },

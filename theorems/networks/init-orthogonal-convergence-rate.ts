@@ -56,7 +56,7 @@ export default theorem({
     h: 'step size times the initial curvature N m',
   },
   claim: '|R_k|_F <= (1 - h/2)^k*|R_0|_F when m >= 100*|R_0|_F^2',
-  standing: 'derived: docs/explanation/derivations.md#orthogonal-initialization',
+  provenance: { derived: 'docs/explanation/derivations.md#orthogonal-initialization' },
   proofIdea:
     'The gradient in each layer is the error, turned by the layers before and behind it. While all are within ' +
     '$1/(4N)$ of their start, a step therefore removes at least the fraction $0.55h$ of the error. So the steps ' +

@@ -58,8 +58,10 @@ export default theorem({
   claims: {
     spread: {
       claim: 'E[spread] = (n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1) when p < 1',
-      standing:
-        'derived: Let a and b be the expectations of tr(A^2) and (tr A)^2 for A = J J^T. After a Haar rotation, the squared diagonal entries sum to (2 a + b)/(n + 2) in expectation, and the mask adds (1 - p)/p times that to both a and b. So b - a is constant, and 2 a + b grows geometrically.',
+      provenance: {
+        derived:
+          'Let a and b be the expectations of tr(A^2) and (tr A)^2 for A = J J^T. After a Haar rotation, the squared diagonal entries sum to (2 a + b)/(n + 2) in expectation, and the mask adds (1 - p)/p times that to both a and b. So b - a is constant, and 2 a + b grows geometrically.',
+      },
       samplingBound:
         'spread >= 0 and E[spread^2] <= max(1, (p^(-N) - 1)^2)*(n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1)',
       mutants: {
@@ -80,7 +82,7 @@ export default theorem({
     linear: {
       claim: 'spread = 0 when p == 1',
       summary: 'linear orthogonal networks are exactly isometric',
-      standing: 'derived: A product of orthogonal matrices is orthogonal.',
+      provenance: { derived: 'A product of orthogonal matrices is orthogonal.' },
       scale: '1',
       without: {
         orthogonality: {

@@ -39,8 +39,10 @@ export default theorem({
   claims: {
     typical: {
       claim: 'E[-log(h^2)] >= N/n',
-      standing:
-        'derived: Use the claim `exact`, and the inequality psi(x) <= log(x) - 1/(2 x) for the digamma function at x = n/2.',
+      provenance: {
+        derived:
+          'Use the claim `exact`, and the inequality psi(x) <= log(x) - 1/(2 x) for the digamma function at x = n/2.',
+      },
       samplingBound: 'Var[-log(h^2)] <= N*(2/n + 4/n^2)',
       tightness: { 0.85: gaussianLayers(4, 6) },
       mutants: { '2*N/n': { counterexample: gaussianLayers(4, 6), reason: 'doubles the decay per layer' } },
@@ -54,8 +56,10 @@ export default theorem({
     },
     length: {
       claim: 'E[h] <= (1 + 1/(2*n))^(-N/2)',
-      standing:
-        'derived: Each layer multiplies the norm by an independent chi variable with n degrees of freedom, over sqrt(n). With x = n/2 its mean is sqrt(x) Γ(x + 1/2)/Γ(x + 1). Use Kershaw’s inequality Γ(x + 1)/Γ(x + 1/2) >= sqrt(x + 1/4).',
+      provenance: {
+        derived:
+          'Each layer multiplies the norm by an independent chi variable with n degrees of freedom, over sqrt(n). With x = n/2 its mean is sqrt(x) Γ(x + 1/2)/Γ(x + 1). Use Kershaw’s inequality Γ(x + 1)/Γ(x + 1/2) >= sqrt(x + 1/4).',
+      },
       summary: 'even the mean length falls exponentially',
       tightness: { 0.9: gaussianLayers(4, 6) },
       mutants: {
@@ -67,8 +71,10 @@ export default theorem({
     },
     exact: {
       claim: 'E[log(h^2)] = N*(psi + log(2/n))',
-      standing:
-        'derived: By rotation invariance, each layer multiplies the squared norm by a chi-square variable with n degrees of freedom, over n. The expected logarithm of that variable is psi(n/2) + log(2).',
+      provenance: {
+        derived:
+          'By rotation invariance, each layer multiplies the squared norm by a chi-square variable with n degrees of freedom, over n. The expected logarithm of that variable is psi(n/2) + log(2).',
+      },
       samplingBound: 'Var[log(h^2)] <= N*(2/n + 4/n^2)',
       mutants: {
         '0': {

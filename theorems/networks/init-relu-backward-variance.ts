@@ -47,8 +47,10 @@ export default theorem({
     J: 'Jacobian of the activations with respect to x',
   },
   claim: 'E[|J_N|_F^2/n_{N+1}] = (sigma^2/2)^N',
-  standing:
-    'derived: Flipping the signs of row i of W_l turns unit i on or off and keeps the norm of that row of W_l J_{l-1}, which gives the factor 1/2. The signs are independent, so the expected squared norm of the row is sigma^2 times that of a row of J_{l-1}, which by induction is the same for all rows.',
+  provenance: {
+    derived:
+      'Flipping the signs of row i of W_l turns unit i on or off and keeps the norm of that row of W_l J_{l-1}, which gives the factor 1/2. The signs are independent, so the expected squared norm of the row is sigma^2 times that of a row of J_{l-1}, which by induction is the same for all rows.',
+  },
 
   proofIdea:
     'The backward pass uses the same weights, whose independent signs make the cross terms vanish. Each unit is ' +

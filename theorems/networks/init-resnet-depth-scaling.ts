@@ -31,8 +31,10 @@ export default theorem({
     h: 'activations',
   },
   claim: 'E[|h_N|^2] = (1 + a)^N*|x|^2',
-  standing:
-    'derived: V_l has mean 0, so the branch is uncorrelated with h_l. Its expected squared norm is 2 a/n times that of max(W_l h_l, 0), which is n |h_l|^2/2.',
+  provenance: {
+    derived:
+      'V_l has mean 0, so the branch is uncorrelated with h_l. Its expected squared norm is 2 a/n times that of max(W_l h_l, 0), which is n |h_l|^2/2.',
+  },
   samplingBound: 'Var[|h_N|^2] <= ((1 + (2 + 4/n)*a + (1 + 5/n)*(1 + 2/n)*a^2)^N - (1 + a)^(2*N))*|x|^4',
   proofIdea: 'The branch has mean 0 given the signal. So the mixed term vanishes, and the squares add up.',
 

@@ -33,23 +33,20 @@ export default theorem({
   claims: {
     upper: {
       claim: 'E[|J_N - I_d|_F^2/d] <= (1 + alpha^2)^N - 1',
-      standing: 'marion2025, Proposition 8',
-      seen: 'JMLR 26',
+      provenance: { published: 'marion2025, Proposition 8', versionRead: 'JMLR 26' },
       attainedAt: on({ x: [1, -0.5], N: 2, alpha: 0.7, s: 1, delta: 0.5 }),
       mutants: { 'N*alpha^2': 'claims that the change grows only linearly with the depth' },
     },
     lower: {
       claim: 'E[|J_N - I_d|_F^2/d] >= (1 + alpha^2/2)^N - 1',
       summary: 'without scaling, the gradient grows exponentially with the depth',
-      standing: 'marion2025, Proposition 8',
-      seen: 'JMLR 26',
+      provenance: { published: 'marion2025, Proposition 8', versionRead: 'JMLR 26' },
       mutants: { '(1 + alpha^2)^N - 1': 'ignores that the activation shrinks negative inputs' },
     },
     forward: {
       claim: 'P[|h_N - x|^2 <= 2*N*alpha^2/delta*|x|^2] >= 1 - delta when N*alpha^2 <= 1',
       summary: 'with a smaller scale, the network is close to the identity',
-      standing: 'marion2025, Proposition 3',
-      seen: 'JMLR 26',
+      provenance: { published: 'marion2025, Proposition 3', versionRead: 'JMLR 26' },
       mutants: { 'alpha^2/(2*delta)*|x|^2': 'omits the depth, and divides by 4' },
     },
   },

@@ -47,8 +47,10 @@ export default theorem({
   claims: {
     every: {
       claim: 'E[variance] <= q',
-      standing:
-        'derived: Given the earlier layers, the preactivations are normal with the variance V, so the next V has the mean F(V) = sw2 E[tanh(sqrt(V) z)^2] + sb2. The derivative of tanh(sqrt(s))^2 is tanh(x)/(x cosh(x)^2) at x = sqrt(s), which is positive and decreasing. So F is increasing and concave, and by Jensen’s inequality and induction E[F(V)] <= F(E[V]) <= F(q), the next q.',
+      provenance: {
+        derived:
+          'Given the earlier layers, the preactivations are normal with the variance V, so the next V has the mean F(V) = sw2 E[tanh(sqrt(V) z)^2] + sb2. The derivative of tanh(sqrt(s))^2 is tanh(x)/(x cosh(x)^2) at x = sqrt(s), which is positive and decreasing. So F is increasing and concave, and by Jensen’s inequality and induction E[F(V)] <= F(E[V]) <= F(q), the next q.',
+      },
       samplingBound: 'sb2 <= variance <= sw2 + sb2',
       tightness: { 0.9: tanhNetwork(16, 3) },
       mutants: { 'sb2 + (q - sb2)/2': 'halves the contribution of the weights to the variance' },
@@ -61,8 +63,10 @@ export default theorem({
     },
     second: {
       claim: 'E[variance] = q when k <= 2',
-      standing:
-        'derived: In the first layer V = q is not random. So the second V has the mean F(q), with the map F in the derivation of the claim `every`.',
+      provenance: {
+        derived:
+          'In the first layer V = q is not random. So the second V has the mean F(q), with the map F in the derivation of the claim `every`.',
+      },
       samplingBound: 'sb2 <= variance <= sw2 + sb2',
       summary: 'an equality in the first two layers, at any width',
       mutants: { 'sw2 + sb2': 'claims the variance of fully saturated units' },

@@ -68,8 +68,10 @@ export default theorem({
   claims: {
     rate: {
       claim: 'P[apart <= 1/(1 - eps)^2] >= 1 - delta when eps < 1',
-      standing:
-        'derived: With probability 1 - delta, the singular values of the normalized Gaussian weight matrix are within eps of 1. Apply the second claim.',
+      provenance: {
+        derived:
+          'With probability 1 - delta, the singular values of the normalized Gaussian weight matrix are within eps of 1. Apply the second claim.',
+      },
       mutants: {
         '1 + eps^2': {
           counterexample: on(
@@ -89,8 +91,10 @@ export default theorem({
     ratio: {
       claim: 'apart <= start',
       summary: 'training never increases the largest output ratio',
-      standing:
-        'derived: At any width, Q = P^-1 solves the same linear equation dQ/dt = 2 I - Q Y - Y Q. So Q is a congruence of its initial value plus a positive semidefinite matrix that does not depend on it. Neither operation increases the ratio of two quadratic forms.',
+      provenance: {
+        derived:
+          'At any width, Q = P^-1 solves the same linear equation dQ/dt = 2 I - Q Y - Y Q. So Q is a congruence of its initial value plus a positive semidefinite matrix that does not depend on it. Neither operation increases the ratio of two quadratic forms.',
+      },
       tightness: { 0.95: wideNetwork(0.5) },
       mutants: {
         'start^exp(-3*t)': {

@@ -27,8 +27,10 @@ export default theorem({
   claims: {
     gradient: {
       claim: 'mean_{j<k} |x_j|^2*|∇f(x_j)|^2 <= L^2*B*(1 + B)/(h^2*k) when k >= 1',
-      standing:
-        'derived: The gradient is orthogonal to x, so eta^2 times the sum of the squared gradients is the growth of |x|^2. By the second claim this is at most B |x0|^2, and |x|^2 <= (1 + B) |x0|^2.',
+      provenance: {
+        derived:
+          'The gradient is orthogonal to x, so eta^2 times the sum of the squared gradients is the growth of |x|^2. By the second claim this is at most B |x0|^2, and |x|^2 <= (1 + B) |x0|^2.',
+      },
       mutants: {
         'L^2/(8*k)': {
           counterexample: planarRayleighQuotient(0.01, 10),
@@ -39,8 +41,10 @@ export default theorem({
     norm: {
       claim: '|x|^2 <= (1 + B)*size^2',
       summary: 'the norm stays bounded',
-      standing:
-        'derived: Let N = |x|^2/|x0|^2. Since |∇f(x)| <= L/|x|, a step adds at most h^2/N, so N <= 1 + h^2 when it first reaches h. From then on the descent lemma applies, and a step lowers f by at least eta |∇f(x)|^2/2. On the sphere f varies by at most pi^2 L/4, so N gains at most pi^2 h/2.',
+      provenance: {
+        derived:
+          'Let N = |x|^2/|x0|^2. Since |∇f(x)| <= L/|x|, a step adds at most h^2/N, so N <= 1 + h^2 when it first reaches h. From then on the descent lemma applies, and a step lowers f by at least eta |∇f(x)|^2/2. On the sphere f varies by at most pi^2 L/4, so N gains at most pi^2 h/2.',
+      },
       tightness: { 0.24: planarRayleighQuotient(1000, 1) },
       mutants: {
         '(1 + pi^2*h/2)*size^2': {
@@ -52,8 +56,10 @@ export default theorem({
     descent: {
       claim: 'eta*(1 - h/2)*|∇f(x)|^2 <= f(x) - f(x+) when h <= 1',
       summary: 'a short step descends',
-      standing:
-        'derived: The norm never falls below |x0|, also along a step, so the curvature is at most L/|x0|^2. Apply the descent lemma.',
+      provenance: {
+        derived:
+          'The norm never falls below |x0|, also along a step, so the curvature is at most L/|x0|^2. Apply the descent lemma.',
+      },
       mutants: {
         'eta*|∇f(x)|^2 <= f(x) - f(x+) when h <= 1': {
           counterexample: planarRayleighQuotient(0.2, 20),

@@ -24,7 +24,7 @@ export default theorem({
   claims: {
     any: {
       claim: 'kappa(D*A*D) <= d*kappa(S*A*S)',
-      standing: 'vandersluis1969',
+      provenance: { published: 'vandersluis1969' },
       mutants: {
         '0.4*d*kappa(S*A*S)': '0.4 times the bound',
         'kappa(S*A*S)/1.1': 'claims that the unit diagonal is better than every diagonal scaling by the factor 1.1',
@@ -32,7 +32,7 @@ export default theorem({
     },
     two: {
       claim: 'kappa(D*A*D) <= kappa(S*A*S) when d == 2',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'two features have no better scale',
       attainedAt: on({ X: rows('1 0.6; 0 0.8'), s: [1, 1] }),
       mutants: {

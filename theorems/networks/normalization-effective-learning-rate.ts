@@ -35,7 +35,7 @@ export default theorem({
     lambda: '$\\lambda$ weight decay [F/X^2]',
   },
   claim: '|x - (1 - eta*lambda)^k*z/c| = 0',
-  standing: 'li2020, Theorem 2.1',
+  provenance: { published: 'li2020, Theorem 2.1' },
   scale: 'size',
   proofIdea:
     'The loss ignores the scale, so at $cx$ the gradient is $c$ times smaller, and a step size $c^2$ times as large ' +

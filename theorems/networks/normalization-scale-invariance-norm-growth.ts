@@ -20,7 +20,7 @@ export default theorem({
     growth: {
       claim: '|x|^2 = |x0|^2 + sum_{j<k} |x_{j+1} - x_j|^2',
       summary: 'each step adds its squared length to the squared norm',
-      standing: 'arora2019',
+      provenance: { published: 'arora2019' },
       mutants: {
         '|x0|^2': 'claims a constant norm, which holds only for gradient flow',
         '|x|^2 <= |x0|^2': 'claims that the norm does not increase',
@@ -40,7 +40,7 @@ export default theorem({
     orthogonal: {
       claim: '<∇f(x), x> = 0',
       summary: 'the gradient is orthogonal to the weights',
-      standing: 'arora2019',
+      provenance: { published: 'arora2019' },
       scale: 'spread',
       without: {
         'scale-invariant': {
@@ -52,7 +52,7 @@ export default theorem({
     lengths: {
       claim: '|∇f(c*x) - ∇f(x)/c| = 0',
       summary: 'multiplying the weights by c divides the gradient by c',
-      standing: 'arora2019',
+      provenance: { published: 'arora2019' },
       scale: 'spread/size',
       mutants: {
         '|∇f(c*x) - c*∇f(x)| = 0': 'claims that the gradient is multiplied by c',

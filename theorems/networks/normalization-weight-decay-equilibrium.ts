@@ -30,14 +30,16 @@ export default theorem({
   claims: {
     size: {
       claim: '|x+|^2 = |x|^2 + eta*lambda*(2 - eta*lambda)*(S^2 - |x|^4)/|x|^2',
-      standing:
-        'derived: Differentiating f(c x) = f(x) in c gives <∇f(x), x> = 0. So |x+|^2 = (1 - eta lambda)^2 |x|^2 + eta^2 U^2/|x|^2. Substitute eta^2 U^2 = eta lambda (2 - eta lambda) S^2.',
+      provenance: {
+        derived:
+          'Differentiating f(c x) = f(x) in c gives <∇f(x), x> = 0. So |x+|^2 = (1 - eta lambda)^2 |x|^2 + eta^2 U^2/|x|^2. Substitute eta^2 U^2 = eta lambda (2 - eta lambda) S^2.',
+      },
       summary: 'weights grow below S, and shrink above it',
       mutants: { '|x|^2 + (eta^2*U^2 - 2*eta*lambda*|x|^4)/|x|^2': 'omits the term of order (eta lambda)^2' },
     },
     turn: {
       claim: '<x+, x>/(|x+|*|x|) = (1 - eta*lambda)*|x|/|x+|',
-      standing: 'derived: By scale invariance <∇f(x), x> = 0, so <x+, x> = (1 - eta lambda) |x|^2.',
+      provenance: { derived: 'By scale invariance <∇f(x), x> = 0, so <x+, x> = (1 - eta lambda) |x|^2.' },
       summary: 'the cosine of the angle that they turn in a step',
       mutants: {
         '|x|/|x+|': 'omits the weight decay factor 1 - eta lambda',

@@ -44,8 +44,10 @@ export default theorem({
     kernel: '$\\frac{d K}{2 \\|a\\|^2}$ tangent kernel K of an input a with itself, in units of 2 |a|^2/d',
   },
   claim: 'E[kernel] = depth',
-  standing:
-    'derived: A layer with the input h of size n contributes 2 |h|^2/n times the sum of the squared derivatives of the output in its preactivations. Negating a row w of weights switches its unit on or off and keeps <w, u>^2. So in expectation a hidden layer keeps the mean squared entry of the signal, and of any perturbation u that is propagated with it (u is 0 once all units of a layer are off). Hence E|h|^2/n = |a|^2/d. Given a nonzero h, each of m hidden units is on with probability 1/2, and then has the expected squared derivative 2/m. The sum is 1, as it is for the output layer. So every layer contributes 2 |a|^2/d.',
+  provenance: {
+    derived:
+      'A layer with the input h of size n contributes 2 |h|^2/n times the sum of the squared derivatives of the output in its preactivations. Negating a row w of weights switches its unit on or off and keeps <w, u>^2. So in expectation a hidden layer keeps the mean squared entry of the signal, and of any perturbation u that is propagated with it (u is 0 once all units of a layer are off). Hence E|h|^2/n = |a|^2/d. Given a nonzero h, each of m hidden units is on with probability 1/2, and then has the expected squared derivative 2/m. The sum is 1, as it is for the output layer. So every layer contributes 2 |a|^2/d.',
+  },
   // The activations and the gradients fluctuate as in networks/init-he-forward-variance.
   samplingBound: 'kernel >= 0 and E[kernel^2] <= depth^2*(1 + 5/width)^depth',
   proofIdea:

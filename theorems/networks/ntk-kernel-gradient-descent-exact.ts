@@ -42,7 +42,7 @@ export default theorem({
     k: 'steps',
   },
   claim: '|y - p_k|^2 = sum_i (1 - eta*lambda_i)^(2*k)*<v_i, y>^2',
-  standing: 'derived: Each step multiplies the residual y - p by I - eta K. Expand it in the eigenvectors of K.',
+  provenance: { derived: 'Each step multiplies the residual y - p by I - eta K. Expand it in the eigenvectors of K.' },
   scale: '1',
   proofIdea:
     'A step multiplies the errors by $I - \\eta K$. Along an eigenvector that is a number. Add up the squares of ' +

@@ -41,8 +41,10 @@ export default theorem({
   claims: {
     concentration: {
       claim: 'P[|H - K|_F <= n*sqrt(log(2*n^2/delta)/(2*m))] >= 1 - delta',
-      standing:
-        'derived: Each H_ij is a mean of m independent terms in an interval of length at most 1, with the expectation K_ij as in the claim `mean`. By Hoeffding’s inequality it is farther than sqrt(log(2 n^2/delta)/(2 m)) from K_ij with probability at most delta/n^2. Take the union over the n^2 entries.',
+      provenance: {
+        derived:
+          'Each H_ij is a mean of m independent terms in an interval of length at most 1, with the expectation K_ij as in the claim `mean`. By Hoeffding’s inequality it is farther than sqrt(log(2 n^2/delta)/(2 m)) from K_ij with probability at most delta/n^2. Take the union over the n^2 entries.',
+      },
       mutants: {
         'n*sqrt(log(2*n^2/delta)/2)/m': 'claims the rate O(1/m)',
         '0.18*n*sqrt(log(2*n^2/delta)/(2*m))': '0.18 times the bound',
@@ -56,8 +58,10 @@ export default theorem({
     },
     mean: {
       claim: 'E[H_{1,2}] = g*(pi - acos(g))/(2*pi)',
-      standing:
-        'derived: In the plane of the two inputs, the direction of a normal weight vector is uniform. The unit is on for both in the intersection of two half-planes, which has the angle pi - acos(g).',
+      provenance: {
+        derived:
+          'In the plane of the two inputs, the direction of a normal weight vector is uniform. The unit is on for both in the intersection of two half-planes, which has the angle pi - acos(g).',
+      },
       summary: 'the kernel of infinite width is its mean',
       samplingBound: 'min(0, g) <= H_{1,2} <= max(0, g)',
       mutants: {

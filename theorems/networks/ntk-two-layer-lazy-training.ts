@@ -58,8 +58,10 @@ export default theorem({
   claims: {
     rate: {
       claim: '|e(U_k, V_k)| <= (1 - eta*lambda/2)^k*|y| when m >= 64*n^3*|y|^2/lambda^4',
-      standing:
-        'derived: A step multiplies the residual by I - eta K, where K is within 2 n r of H as long as no unit has moved by more than r. For r = lambda/(4 n) the step contracts by 1 - eta lambda/2. A unit moves by at most eta sqrt(n/m) |e| per step, and at this width the geometric series stays below r.',
+      provenance: {
+        derived:
+          'A step multiplies the residual by I - eta K, where K is within 2 n r of H as long as no unit has moved by more than r. For r = lambda/(4 n) the step contracts by 1 - eta lambda/2. A unit moves by at most eta sqrt(n/m) |e| per step, and at this width the geometric series stays below r.',
+      },
       mutants: {
         '(1 - eta*lambda)^k*|y|': {
           counterexample: oneExample(1, 3),
@@ -74,7 +76,7 @@ export default theorem({
     lazy: {
       claim: 'max_l max(|U_{k,l} - S_l|, |V_{k,l} - S_l|) <= 2*sqrt(n/m)*|y|/lambda when m >= 64*n^3*|y|^2/lambda^4',
       summary: 'the distance that a unit moves',
-      standing: 'derived: Sum the geometric series in the derivation of the first claim.',
+      provenance: { derived: 'Sum the geometric series in the derivation of the first claim.' },
       tightness: { 0.49: on(oneExample(1, 3), { k: 19, eta: 0.5 }) },
       mutants: { '2*sqrt(n)/m*|y|/lambda': 'claims that a unit moves by O(1/m) instead of O(1/sqrt(m))' },
     },

@@ -33,7 +33,7 @@ export default theorem({
     J: 'Jacobian of the state in the first one',
   },
   claim: '|J_T|_2 <= (gamma*|W|_2)^T',
-  standing: 'pascanu2013, Section 2.1',
+  provenance: { published: 'pascanu2013, Section 2.1' },
   proofIdea:
     'By the chain rule the Jacobian is a product of $T$ weight matrices and $T$ diagonal matrices of activation ' +
     'derivatives. The norm of a product is at most the product of the norms.',

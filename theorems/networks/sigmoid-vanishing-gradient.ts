@@ -31,8 +31,10 @@ export default theorem({
     J: 'Jacobian of the activations with respect to x',
   },
   claim: '|J_N|_2 <= prod_{l<=N} (|W_l|_2/4)',
-  standing:
-    'derived: The Jacobian is a product of the matrices W_l and of diagonal matrices of slopes of the sigmoid, which are at most 1/4. The spectral norm is submultiplicative.',
+  provenance: {
+    derived:
+      'The Jacobian is a product of the matrices W_l and of diagonal matrices of slopes of the sigmoid, which are at most 1/4. The spectral norm is submultiplicative.',
+  },
 
   proofIdea:
     'By the chain rule the Jacobian is a product of the layers and of diagonal matrices of activation derivatives. ' +

@@ -23,7 +23,7 @@ export default theorem({
   claims: {
     gradient: {
       claim: '|∇f(x) - g/|x|*(a - <a, x/|x|>*(x/|x|))| = 0',
-      standing: 'salimans2016, Section 2.1',
+      provenance: { published: 'salimans2016, Section 2.1' },
       scale: 'g',
       mutants: {
         '|∇f(x) - g/|x|*a| = 0': 'omits the projection orthogonal to x',
@@ -33,7 +33,7 @@ export default theorem({
     growth: {
       claim: '|x|^2 = |x0|^2 + eta^2*sum_{j<k} |∇f(x_j)|^2',
       summary: 'gradient steps never decrease |x|',
-      standing: 'salimans2016, Section 2.1',
+      provenance: { published: 'salimans2016, Section 2.1' },
       mutants: { '|x0|^2': 'claims a constant norm' },
       without: {
         'no weight decay': { method: 'x+ = 0.9*x - eta*∇f(x)', reason: 'weight decay shrinks x in every iteration' },

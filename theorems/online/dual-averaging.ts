@@ -43,10 +43,10 @@ export default theorem({
         'G*D / k': 'claims the rate O(1/k) of smooth functions',
       },
     },
-    mean: { claim: 'avgGap <= B when k >= 1', standing: 'conjectured', attainedAt: nemirovskiFunction(16) },
+    mean: { claim: 'avgGap <= B when k >= 1', provenance: { conjectured: true }, attainedAt: nemirovskiFunction(16) },
     regret: {
       claim: 'linearRegret <= k*B when k >= 1',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'whatever the gradients are',
       attainedAt: nemirovskiFunction(16),
       mutants: { 'k*B/2': 'half the bound' },

@@ -28,7 +28,7 @@ export default theorem({
     general: {
       claim: 'avgRegret <= R*(log(d)/(eta*k) + eta*G^2/2) when k >= 1',
       summary: 'for every step size',
-      standing: 'bubeck2015, Theorem 4.2',
+      provenance: { published: 'bubeck2015, Theorem 4.2' },
       tightness: { 0.98: oneBestExpert(100, 0.16), 0.88: alternatingExperts(100, 3.5) },
       mutants: {
         'R*log(d)/(eta*k)': 'omits the term proportional to the step size',
@@ -40,7 +40,7 @@ export default theorem({
     tuned: {
       claim: 'avgRegret <= R*G*sqrt(2*log(d)/T) * (scale + 1/scale)/2 when k == T',
       summary: 'with a multiple of the best step size',
-      standing: 'bubeck2015, Theorem 4.2',
+      provenance: { published: 'bubeck2015, Theorem 4.2' },
       tightness: { 0.45: oneBestExpert(50) },
       mutants: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'claims the rate O(1/T)' },
     },

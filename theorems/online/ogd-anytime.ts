@@ -15,7 +15,7 @@ export default theorem({
   method: onlineGradientDescent({ eta: 'diam/(G*sqrt(k + 1))' }),
   when: 'G > 0',
   claim: 'regret <= 1.5*diam*G*sqrt(k) when k >= 1',
-  standing: 'hazan2016, Theorem 3.1',
+  provenance: { published: 'hazan2016, Theorem 3.1' },
 
   proof: {
     feasible: ['x'],

@@ -13,7 +13,7 @@ export default theorem({
   assumes: ['online-losses', 'strongly-convex-losses(mu)', 'lipschitz-losses(G)'],
   method: onlineGradientDescent({ eta: '1/(mu*(k + 1))' }),
   claim: 'regret <= G^2/(2*mu)*(1 + log(k)) when k >= 1',
-  standing: 'hazan2007, Theorem 1',
+  provenance: { published: 'hazan2007, Theorem 1' },
   proofIdea:
     'Expand the squared distance to the fixed decision. With steps $1/(\\mu t)$ strong convexity cancels all ' +
     'distances. The squared steps leave a harmonic sum.',

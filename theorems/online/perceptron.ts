@@ -33,7 +33,7 @@ export default theorem({
     gamma: '$\\gamma$ margin',
   },
   claim: 'sum_{t=1}^{T} e_t <= R^2/gamma^2',
-  standing: 'novikoff1962',
+  provenance: { published: 'novikoff1962' },
   proofIdea:
     'Each mistake increases the component of the weights along the separating direction by at least $\\gamma$, and ' +
     'their squared norm by at most $R^2$. So $M$ mistakes give $M\\gamma \\le R\\sqrt{M}$.',

@@ -41,7 +41,7 @@ export default theorem({
     slope: '$\\mathbb{E}[\\langle \\nabla f(x + s v), v \\rangle]$ mean slope at the end of the step [F]',
   },
   claim: 'change = slope',
-  standing: 'zhang2024scaling',
+  provenance: { published: 'zhang2024scaling' },
   scale: 'G*way',
   // The error of the quadrature.
   tolerance: 1e-5,

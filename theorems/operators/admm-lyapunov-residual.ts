@@ -24,7 +24,7 @@ export default theorem({
   claims: {
     step: {
       claim: 'V+ + R+ <= V',
-      standing: 'boyd2011, Appendix A',
+      provenance: { published: 'boyd2011, Appendix A' },
       proof: {
         from: 1,
         history: 1,
@@ -37,7 +37,7 @@ export default theorem({
     mean: {
       claim: 'sum_{j<=k} mean_i |x_{i,j} - x_j|^2 <= D^2 + mean_i |∇f_i(x*)|^2/rho^2',
       summary: 'the squared primal residuals are summable, so their mean is O(1/k)',
-      standing: 'boyd2011, Appendix A',
+      provenance: { published: 'boyd2011, Appendix A' },
       tightness: { 0.9: on(oppositeGradients(), { T: 2 }) },
       mutants: { 'D^2': 'omits the initial error of the multipliers' },
     },

@@ -56,7 +56,7 @@ export default theorem({
   claims: {
     conserved: {
       claim: 'Q_k = Q_0',
-      standing: 'bailey2020',
+      provenance: { published: 'bailey2020' },
       scale: '|a|^2 + |b|^2',
       summary: 'the players stay on an ellipsoid',
       mutants: { '|u_k|^2 + |v_k|^2 = |a|^2 + |b|^2': 'claims that the Euclidean norm is conserved' },
@@ -69,7 +69,7 @@ export default theorem({
     },
     bounded: {
       claim: '|u_k|^2 + |v_k|^2 <= Q_0/(1 - c/2)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       attainedAt: scalarGame(0.5, 0),
       mutants: { 'Q_0/(1 - c/2.2)': 'replaces c/2 by c/2.2 in the denominator' },
       without: {
@@ -82,7 +82,7 @@ export default theorem({
     },
     away: {
       claim: '|u_k|^2 + |v_k|^2 >= Q_0/(1 + c/2)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'and never arrive',
       attainedAt: scalarGame(0.5, 0, -1),
     },

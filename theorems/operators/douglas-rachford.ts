@@ -32,7 +32,7 @@ export default theorem({
   where: ['eta > 0'],
   testRanges: { eta: '[0.05/L, 20/L]' },
   claim: 'moved <= max(1/(1 + eta*mu), eta*L/(1 + eta*L)) * moved_{k-1} when k >= 2',
-  standing: 'giselsson2017, Theorem 2',
+  provenance: { published: 'giselsson2017, Theorem 2' },
   proof: {
     assuming: ['mu < L'],
     each: ['eta*L <= 1', 'eta^2*L*mu <= 1'],

@@ -14,7 +14,7 @@ export default theorem({
   testRanges: { T: '1..20' },
   symbols: { T: '$N$ steps, planned' },
   claim: 'residual <= 2*D/(T + 1) when k == T',
-  standing: 'yoon2024',
+  provenance: { published: 'yoon2024' },
   proofIdea:
     'Its steps are those of Halpern’s iteration, mirrored in time. The proof adds the inequalities between the last ' +
     'point and each earlier one, where Halpern’s takes those between neighbors.',

@@ -18,8 +18,9 @@ export default theorem({
     best: {
       claim: 'leastValueSquared <= D^2 / (eta^2*(1 - eta^2*L^2)*(k + 1))',
       summary: 'the best of the first k + 1 iterates',
-      standing:
-        'derived: A step lowers |x - x*|^2 by at least eta^2 (1 - eta^2 L^2) |A(x)|^2. Sum over the iterations.',
+      provenance: {
+        derived: 'A step lowers |x - x*|^2 by at least eta^2 (1 - eta^2 L^2) |A(x)|^2. Sum over the iterations.',
+      },
       proof: {
         invariant: '|x - x*|^2 + eta^2*(1 - eta^2*L^2)*k*leastValueSquared <= D^2',
         step: {
@@ -39,7 +40,7 @@ export default theorem({
     last: {
       claim: 'valueSquared <= D^2 / (eta^2*(1 - eta^2*L^2)*(k + 1)) when eta <= 1/(sqrt(2)*L)',
       summary: 'the last iterate',
-      standing: 'gorbunov2022, Theorem 3.3',
+      provenance: { published: 'gorbunov2022, Theorem 3.3' },
       proof: {
         invariant: '|x - x*|^2 + eta^2*(1 - eta^2*L^2)*k*valueSquared <= D^2',
         step: {

@@ -14,7 +14,7 @@ export default theorem({
   assumes: ['monotone@A', 'lipschitz-operator(L)@A', 'zero'],
   method: ['w = x + (x0 - x)/(k + 1) - k/((k + 1)*L)*A(x)', 'x+ = x + (x0 - x)/(k + 1) - A(w)/L'],
   claim: 'valueSquared <= 4*L^2*D^2/k^2 when k >= 1',
-  standing: 'lee2021',
+  provenance: { published: 'lee2021' },
   proof: {
     invariant: 'k^2/(2*L)*|A(x)|^2 <= k*<A(x), x0 - x>',
     step: { 'monotone@A(x, x+)': 'k*(k + 1)', 'lipschitz-operator@A(w, x+)': '(k + 1)^2/(2*L)' },

@@ -22,7 +22,7 @@ export default theorem({
   claims: {
     general: {
       claim: 'distSquared <= (1 - 2*eta*mu + eta^2*L^2)^k * D^2',
-      standing: 'facchinei2003, Section 12.1',
+      provenance: { published: 'facchinei2003, Section 12.1' },
       proof: {
         assuming: ['mu <= L'],
         invariant: '|x - x*|^2 <= (1 - 2*eta*mu + eta^2*L^2)^k*D^2',

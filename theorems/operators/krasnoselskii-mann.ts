@@ -21,7 +21,7 @@ export default theorem({
   assumes: ['nonexpansive@T', 'fixed-point'],
   method: krasnoselskiiMann({ w: '1/2' }),
   claim: 'residual <= 2*D*sqrt((k/(k + 1))^k / (k + 1)) when k >= 1',
-  standing: 'lieder2018, Theorem 4.9',
+  provenance: { published: 'lieder2018, Theorem 4.9' },
   // The invariant is an equality on the worst-case rotation.
   proof: {
     horizon: true,

@@ -17,8 +17,10 @@ export default theorem({
     // At c = 1/2 a double eigenvalue costs half of the digits.
     short: {
       claim: 'rate = sqrt((1 + sqrt(1 - 4*c^2))/2) when c <= 1/2',
-      standing:
-        'derived: The eigenvalues of eta A are i c and its conjugate, so the characteristic equation is z^2 - (1 - 2 i c) z - i c = 0. Its roots are (1 ± s - 2 i c)/2 with s = sqrt(1 - 4 c^2), and their squared moduli are (1 ± s)/2.',
+      provenance: {
+        derived:
+          'The eigenvalues of eta A are i c and its conjugate, so the characteristic equation is z^2 - (1 - 2 i c) z - i c = 0. Its roots are (1 ± s - 2 i c)/2 with s = sqrt(1 - 4 c^2), and their squared moduli are (1 ± s)/2.',
+      },
       tolerance: 1e-7,
       mutants: {
         'sqrt(1 - c^2)': 'uses the approximation for small step sizes',
@@ -27,15 +29,19 @@ export default theorem({
     },
     long: {
       claim: 'rate = sqrt(1 + (2*c + sqrt(4*c^2 - 1))^2)/2 when c >= 1/2',
-      standing:
-        'derived: For c >= 1/2, the roots in the derivation of the claim `short` are (1 - i (2 c ± sqrt(4 c^2 - 1)))/2.',
+      provenance: {
+        derived:
+          'For c >= 1/2, the roots in the derivation of the claim `short` are (1 - i (2 c ± sqrt(4 c^2 - 1)))/2.',
+      },
       tolerance: 1e-7,
       mutants: { 'sqrt(1/2)': 'claims the optimal rate, attained at c = 1/2, also for larger step sizes' },
     },
     stable: {
       claim: 'rate < 1 <=> c < 1/sqrt(3)',
-      standing:
-        'derived: The rate of the claim `short` is below 1. The rate of the claim `long` increases with c, and is 1 at c = 1/sqrt(3).',
+      provenance: {
+        derived:
+          'The rate of the claim `short` is below 1. The rate of the claim `long` increases with c, and is 1 at c = 1/sqrt(3).',
+      },
       mutants: {
         'c < 0.58': { counterexample: scalarGame(0.579), reason: 'raises the stability limit by 0.5%' },
         'c < 1': 'uses the stability limit of the extragradient method',

@@ -17,7 +17,7 @@ export default theorem({
   parameters: { eta: '(0, inf)' },
   testRanges: { eta: '{0.1, 0.3, 1, 3, 10}' },
   claim: 'moved <= D*sqrt((1 - 1/k)^(k - 1) / k) when k >= 2',
-  standing: 'gu2020',
+  provenance: { published: 'gu2020' },
   // Another potential for each T steps, which the rotation that is worst for them leaves as it is.
   proof: {
     from: 1,

@@ -55,7 +55,7 @@ export default theorem({
     b: 'any weights with the same predictions',
   },
   claim: 'Q(w_k) <= Q(b)',
-  standing: 'woodworth2020, Theorem 1',
+  provenance: { published: 'woodworth2020, Theorem 1' },
   scale: 'alpha^2',
   proofIdea:
     'Under the flow $u$ and $v$ change in proportion to themselves, with opposite signs, so each weight is ' +

@@ -36,7 +36,7 @@ export default theorem({
     A: 'any matrix',
   },
   claim: "E[|y - (X + Z)*w|^2] = |y - X*w|^2 + n*w'*C*w",
-  standing: 'bishop1995',
+  provenance: { published: 'bishop1995' },
   proofIdea:
     'The noise keeps the mean prediction, and gives each the variance $\\langle w, Cw\\rangle$. That adds to its ' +
     'squared error.',

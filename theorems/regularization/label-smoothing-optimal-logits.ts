@@ -31,8 +31,10 @@ export default theorem({
     b: 'the best ones',
   },
   claim: 'L(z) >= L(b) + |p(z) - y|_1^2/2',
-  standing:
-    'derived: As y_1/y_i = 1 + d (1 - eps)/eps for i > 1, p(b) = y. So L(z) - L(b) is the relative entropy of y with respect to p(z). Use Pinsker’s inequality.',
+  provenance: {
+    derived:
+      'As y_1/y_i = 1 + d (1 - eps)/eps for i > 1, p(b) = y. So L(z) - L(b) is the relative entropy of y with respect to p(z). Use Pinsker’s inequality.',
+  },
   proofIdea:
     'The logits $b$ predict $y$, as they differ by the logarithm of $y_1/y_2$. Cross-entropy is the entropy of $y$, ' +
     'plus its relative entropy to $p$. Pinsker’s inequality bounds that from below.',

@@ -41,8 +41,10 @@ export default theorem({
   claims: {
     margin: {
       claim: 'gamma - min_i <z_i, w_T>/|w_T| <= (eta + log(n))/log(1 + eta*gamma^2*T/2)',
-      standing:
-        'derived: As in the claim `size`, log f is 1-smooth with a gradient norm of at least gamma. So a step of length s decreases it by at least gamma s - s^2/2. It decreases f by at least s^2/(2 eta), so the terms s^2/2 add up to at most eta. Hence min_i <z_i, w_T> >= -log f(w_T) - log(n) >= gamma |w_T| - eta - log(n). Divide by |w_T|, and use the claim `size`.',
+      provenance: {
+        derived:
+          'As in the claim `size`, log f is 1-smooth with a gradient norm of at least gamma. So a step of length s decreases it by at least gamma s - s^2/2. It decreases f by at least s^2/(2 eta), so the terms s^2/2 add up to at most eta. Hence min_i <z_i, w_T> >= -log f(w_T) - log(n) >= gamma |w_T| - eta - log(n). Divide by |w_T|, and use the claim `size`.',
+      },
       scale: '1',
       mutants: {
         '(eta + log(n))/(eta*gamma^2*T/2)': {
@@ -53,8 +55,10 @@ export default theorem({
     },
     size: {
       claim: '|w_T| >= log(1 + eta*gamma^2*T/2)',
-      standing:
-        'derived: The gradient of log f is minus a weighted mean of the z_i, so its norm is at least gamma. Its Hessian is their covariance, so log f is 1-smooth. A step is a gradient step on log f with the step size eta f <= 1, so f stays at most 1 along it. There the Hessian of f is at most f I <= I, so f decreases by at least eta |∇f|^2/2 >= eta gamma^2 f^2/2. Hence 1/f grows by at least eta gamma^2/2 in each step. Finally f(w) >= exp(-|w|).',
+      provenance: {
+        derived:
+          'The gradient of log f is minus a weighted mean of the z_i, so its norm is at least gamma. Its Hessian is their covariance, so log f is 1-smooth. A step is a gradient step on log f with the step size eta f <= 1, so f stays at most 1 along it. There the Hessian of f is at most f I <= I, so f decreases by at least eta |∇f|^2/2 >= eta gamma^2 f^2/2. Hence 1/f grows by at least eta gamma^2/2 in each step. Finally f(w) >= exp(-|w|).',
+      },
       summary: 'the weights grow without bound',
       mutants: {
         'eta*gamma^2*T/2': {

@@ -35,8 +35,10 @@ export default theorem({
     T: 'steps',
   },
   claim: 'f(w_T) <= 1/T + log(T)^2/(2*gamma^2*eta*T)',
-  standing:
-    'derived: The loss is convex and 1/4-smooth, so for eta <= 4 and any v, 2 eta (f(w+) - f(v)) <= |w - v|^2 - |w+ - v|^2. As the loss decreases, the sum gives f(w_T) <= f(v) + |v|^2/(2 eta T). Take v along u with the norm log(T)/gamma, where f(v) <= log(1 + 1/T) <= 1/T.',
+  provenance: {
+    derived:
+      'The loss is convex and 1/4-smooth, so for eta <= 4 and any v, 2 eta (f(w+) - f(v)) <= |w - v|^2 - |w+ - v|^2. As the loss decreases, the sum gives f(w_T) <= f(v) + |v|^2/(2 eta T). Take v along u with the norm log(T)/gamma, where f(v) <= log(1 + 1/T) <= 1/T.',
+  },
   proofIdea:
     'The loss is convex and $1/4$-smooth, so descent does as well as any point $v$, up to $\\|v\\|^2/(2\\eta T)$. ' +
     'Take $v$ normal to the plane, of length $\\log(T)/\\gamma$: its loss is at most $1/T$.',

@@ -48,7 +48,7 @@ export default theorem({
     v: 'any weights with the same predictions',
   },
   claim: 'D(w_k) <= D(v)',
-  standing: 'gunasekar2018, Theorem 1',
+  provenance: { published: 'gunasekar2018, Theorem 1' },
   proofIdea:
     'A step adds a multiple of the gradient to $\\nabla\\psi(w)$, and every gradient is a combination of the ' +
     'examples. So $\\nabla\\psi(w_k) - s$ is at a right angle to $v - w_k$. That is the gradient of the convex ' +

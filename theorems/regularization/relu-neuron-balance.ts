@@ -57,8 +57,10 @@ export default theorem({
     eta: 'step size',
   },
   claim: '|w - eta*g|^2 - |a - eta*h|^2 = |w|^2 - |a|^2 + eta^2*(|g|^2 - |h|^2)',
-  standing:
-    'derived: As phi is positively homogeneous, L(c w, a/c) is the same for all c > 0. Its derivative at c = 1 gives <w, g> = <a, h>. Expand both squares.',
+  provenance: {
+    derived:
+      'As phi is positively homogeneous, L(c w, a/c) is the same for all c > 0. Its derivative at c = 1 gives <w, g> = <a, h>. Expand both squares.',
+  },
   scale: '1',
   proofIdea:
     'Scaling the weights into the unit up, and those out of it down, changes nothing: so ' +

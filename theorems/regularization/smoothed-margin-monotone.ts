@@ -39,7 +39,7 @@ export default theorem({
   claims: {
     rises: {
       claim: 'rise >= L*|v - <w, v>/|w|^2*w|^2/<w, v>',
-      standing: 'lyu2020, Theorem 4.1 and Lemma 5.1',
+      provenance: { published: 'lyu2020, Theorem 4.1 and Lemma 5.1' },
       scale: '1',
       attainedAt: on({ w: [3, 0], G: [[1, 1]], L: 2 }),
       mutants: {
@@ -48,7 +48,7 @@ export default theorem({
     },
     near: {
       claim: 'min_i q_i - log(n) <= log(1/l)',
-      standing: 'lyu2020, Theorem 4.1 and Lemma 5.1',
+      provenance: { published: 'lyu2020, Theorem 4.1 and Lemma 5.1' },
       summary: 'the true margin is at most log(n)/|w|^L above the smoothed one',
       attainedAt: on({ w: [3, 0], G: rows('1 1; 1 -1'), L: 1 }),
       mutants: { 'min_i q_i <= log(1/l)': 'omits the term log(n), as if the total loss were the largest single loss' },

@@ -52,7 +52,7 @@ export default theorem({
   claims: {
     apart: {
       claim: '|u - v|^2 >= (eta*lambda)^2*|w|^2*(1 - cosine^2)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       attainedAt: on({ w: [1, 1], g: [1, 0], s: [1, 0.5], eta: 0.5, lambda: 1, c: 0.6 }),
       mutants: {
         '(eta*lambda)^2*|w|^2*(1 - cosine^2/2)':
@@ -61,7 +61,7 @@ export default theorem({
     },
     weighted: {
       claim: 'u = w - eta*(g + lambda*s*w)/s',
-      standing: 'loshchilov2019, Propositions 1 to 3',
+      provenance: { published: 'loshchilov2019, Propositions 1 to 3' },
       summary: 'decay is the penalty that weighs each square by its scale',
       scale: '1',
       mutants: { 'u = w - eta*(g + lambda*w)/s': 'uses the plain L2 penalty, without the weights s' },

@@ -26,12 +26,12 @@ export default theorem({
   claims: {
     mean: {
       claim: 'mean_{t<=T} x_{t-1} = w - sum_t eta*(1 - t/T)*g_t',
-      standing: 'derived: The gradient g_t enters the T - t later iterates of the T that are averaged.',
+      provenance: { derived: 'The gradient g_t enters the T - t later iterates of the T that are averaged.' },
       mutants: { 'w - sum_t eta*(1 - t/(T + 1))*g_t': 'uses the weights for an average of T + 1 iterates' },
     },
     moving: {
       claim: 'm_T = w - sum_t eta*(1 - beta^(T + 1 - t))*g_t',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'a moving average is a cooldown at the end',
       mutants: { 'w - sum_t eta*(1 - t/T)*g_t': 'claims that the exponential moving average also equals linear decay' },
     },

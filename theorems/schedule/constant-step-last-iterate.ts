@@ -22,7 +22,7 @@ export default theorem({
   claims: {
     anyRate: {
       claim: 'gap <= D*G*sqrt((1 + log(T)/4)/(T + 1)) * (c + 1/c)/2 when k == T',
-      standing: 'derived: docs/explanation/derivations.md#constant-steps',
+      provenance: { derived: 'docs/explanation/derivations.md#constant-steps' },
       attainedAt: on(worstCaseInstanceFor(optimalStepSize, { T: 1 }), { c: 1, T: 1 }),
       tightness: { 0.95: on(worstCaseInstanceFor(optimalStepSize, { T: 40 }), { c: 1, T: 40 }) },
       mutants: {
@@ -36,13 +36,13 @@ export default theorem({
     },
     noBetter: {
       claim: 'min[c] sup[gap] >= 0.94*D*G*sqrt((1 + log(T)/4)/(T + 1))',
-      standing: 'conjectured: the 0.94; as T grows the best factor tends to 1',
+      provenance: { conjectured: 'the 0.94; as T grows the best factor tends to 1' },
       summary: 'the logarithm is there for every constant rate',
       mutants: { '0.96*D*G*sqrt((1 + log(T)/4)/(T + 1))': 'raises the constant of the lower bound from 0.94 to 0.96' },
     },
     order: {
       claim: 'gap = O(D*G*sqrt(log(T)/T)*(c + 1/c))',
-      standing: 'derived: The claim `anyRate` gives the constant.',
+      provenance: { derived: 'The claim `anyRate` gives the constant.' },
       summary: 'the order of the last iterate',
     },
   },

@@ -31,8 +31,10 @@ export default theorem({
   claims: {
     anyPeak: {
       claim: 'gap <= D*G*(1/(c*M0) + c*(M0 - 2*A0))/2 when k == T',
-      standing:
-        'derived: Let D = G = 1. The upper bound of docs/explanation/derivations.md#any-schedule is (1/R + R)/2 - A for every R >= M. Both M and A are proportional to the step sizes, so here they are c M0 and c A0. Take R = c M0.',
+      provenance: {
+        derived:
+          'Let D = G = 1. The upper bound of docs/explanation/derivations.md#any-schedule is (1/R + R)/2 - A for every R >= M. Both M and A are proportional to the step sizes, so here they are c M0 and c A0. Take R = c M0.',
+      },
       summary: 'a peak off by a factor 2 costs a quarter more',
       attainedAt: ({ c, T }) => worstCase(Math.max(c, 0.75), T),
       mutants: {
@@ -42,12 +44,12 @@ export default theorem({
     },
     tuned: {
       claim: 'min[c] sup[gap] <= 1.036*D*G/sqrt(T + 1)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: { 'D*G/sqrt(T + 1)': 'claims that tuned cosine decay attains the bound of linear decay' },
     },
     noBetter: {
       claim: 'min[c] sup[gap] >= 1.03*D*G/sqrt(T + 1)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: { '1.05*D*G/sqrt(T + 1)': 'raises the constant of the lower bound from 1.03 to 1.05' },
     },
   },

@@ -24,8 +24,10 @@ export default theorem({
   claims: {
     average: {
       claim: 'Var[y] = eta/(h*(2 - q)) * (1 - beta)/(1 + beta) * (1 + beta*a)/(1 - beta*a)',
-      standing:
-        'derived: Var[x] = eta^2/(1 - a^2) = eta/(h (2 - q)), and iterates that are j steps apart have the correlation a^j. So Var[y]/Var[x] is the sum of (1 - beta)^2 beta^(i + j) a^|i - j| over i, j >= 0, which is (1 - beta)^2/(1 - beta^2) times 1 + 2 beta a/(1 - beta a).',
+      provenance: {
+        derived:
+          'Var[x] = eta^2/(1 - a^2) = eta/(h (2 - q)), and iterates that are j steps apart have the correlation a^j. So Var[y]/Var[x] is the sum of (1 - beta)^2 beta^(i + j) a^|i - j| over i, j >= 0, which is (1 - beta)^2/(1 - beta^2) times 1 + 2 beta a/(1 - beta a).',
+      },
       mutants: {
         'eta/(h*(2 - q)) * (1 - beta)/(1 + beta)': 'treats the iterates as independent',
         'eta/(h*(2 - q))': 'claims that averaging does not change the variance',
@@ -39,8 +41,10 @@ export default theorem({
     },
     short: {
       claim: 'Var[y] >= 0.9*Var[x] when 1 - beta >= 10*q',
-      standing:
-        'derived: By the claim `average`, Var[y]/Var[x] = (1 - u)/(1 + v) >= 1 - u - v, with u = beta q/(1 + beta) and v = beta q/(1 - beta). And u + v = 2 beta q/(1 - beta^2) <= q/(1 - beta) <= 0.1.',
+      provenance: {
+        derived:
+          'By the claim `average`, Var[y]/Var[x] = (1 - u)/(1 + v) >= 1 - u - v, with u = beta q/(1 + beta) and v = beta q/(1 - beta). And u + v = 2 beta q/(1 - beta^2) <= q/(1 - beta) <= 0.1.',
+      },
       summary: 'a short average keeps nine tenths of the noise',
       mutants: {
         'Var[y] >= 0.9*Var[x] when 1 - beta >= q': {

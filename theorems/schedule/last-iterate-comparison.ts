@@ -29,12 +29,12 @@ export default theorem({
   claims: {
     tuned: {
       claim: 'min[h] sup[gap] <= (p + 1)/(2*sqrt(p))*D*G/sqrt(T + 1/2)',
-      standing: 'derived: docs/explanation/derivations.md#powers-of-linear-decay',
+      provenance: { derived: 'docs/explanation/derivations.md#powers-of-linear-decay' },
       mutants: { 'D*G/sqrt(T + 1)': 'claims the bound of linear decay for every power p' },
     },
     anyPeak: {
       claim: 'gap <= D*G*((1 - r)/(4*A0) + r*A0/(1 - r)) when k == T',
-      standing: 'derived: docs/explanation/derivations.md#powers-of-linear-decay',
+      provenance: { derived: 'docs/explanation/derivations.md#powers-of-linear-decay' },
       summary: 'at any peak; the least value of this is the first bound',
       tightness: { 0.99: [worstCase(2, 0.21), worstCase(3, 0.255)] },
       mutants: { 'D*G*sqrt(r)': 'omits the penalty for a mistuned peak step size' },

@@ -40,15 +40,18 @@ export default theorem({
   claims: {
     apart: {
       claim: 'x_T - y_T = sum_{t<=T} sum_{s<=t} beta^(t - s)*(eta_s - eta_t)*g_s',
-      standing:
-        'derived: Unrolled, v_t is the sum of beta^(t - s) g_s over s <= t, and u_t is the sum of -beta^(t - s) eta_s g_s. Sum -eta_t v_t - u_t over t.',
+      provenance: {
+        derived:
+          'Unrolled, v_t is the sum of beta^(t - s) g_s over s <= t, and u_t is the sum of -beta^(t - s) eta_s g_s. Sum -eta_t v_t - u_t over t.',
+      },
       summary: 'on the same gradients they differ by the changes of the rate: at a constant rate they are one method',
       mutants: { 'sum_{t<=T} sum_{s<=t} (eta_s - eta_t)*g_s': 'omits the discount factor beta^(t - s)' },
     },
     general: {
       claim: 'x_T - x_{T-1} = beta*eta_T/eta_{T-1}*(x_{T-1} - x_{T-2}) - eta_T*g_T',
-      standing:
-        'derived: Substitute v_{T-1} = -(x_{T-1} - x_{T-2})/eta_{T-1} in x_T - x_{T-1} = -eta_T (beta v_{T-1} + g_T).',
+      provenance: {
+        derived: 'Substitute v_{T-1} = -(x_{T-1} - x_{T-2})/eta_{T-1} in x_T - x_{T-1} = -eta_T (beta v_{T-1} + g_T).',
+      },
       summary: 'PyTorch’s is the textbook’s with a momentum that follows the rate',
       mutants: { 'beta*(x_{T-1} - x_{T-2}) - eta_T*g_T': 'omits the ratio of the step sizes from the momentum' },
     },

@@ -37,8 +37,10 @@ export default theorem({
   claims: {
     others: {
       claim: 'E[x_T^2] >= D^2/(1 + T*h^2*D^2/sigma^2)',
-      standing:
-        'derived: A step turns V = E[x^2] into (1 - eta h)^2 V + eta^2 sigma^2. The minimum over eta is 1/(1/V + h^2/sigma^2), at eta = 1/(h + sigma^2/(h V)). So each step adds at most h^2/sigma^2 to 1/V.',
+      provenance: {
+        derived:
+          'A step turns V = E[x^2] into (1 - eta h)^2 V + eta^2 sigma^2. The minimum over eta is 1/(1/V + h^2/sigma^2), at eta = 1/(h + sigma^2/(h V)). So each step adds at most h^2/sigma^2 to 1/V.',
+      },
       attainedAt: optimalSchedule,
       mutants: {
         'D^2/(1 + (T - 1)*h^2*D^2/sigma^2)': {
@@ -49,8 +51,10 @@ export default theorem({
     },
     best: {
       claim: 'E[y_T^2] = D^2/(1 + T*h^2*D^2/sigma^2)',
-      standing:
-        'derived: If 1/V = 1/D^2 + (t - 1) h^2/sigma^2 before step t, then the step size of y is the minimizer in the derivation of the claim `others`. So the step adds exactly h^2/sigma^2 to 1/V.',
+      provenance: {
+        derived:
+          'If 1/V = 1/D^2 + (t - 1) h^2/sigma^2 before step t, then the step size of y is the minimizer in the derivation of the claim `others`. So the step adds exactly h^2/sigma^2 to 1/V.',
+      },
       summary: 'the steps 1/(h t + sigma^2/(h D^2)) attain it',
       mutants: {
         'D^2/(1 + T*h*D^2/sigma^2)': {

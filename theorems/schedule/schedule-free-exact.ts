@@ -45,7 +45,7 @@ export default theorem({
       },
     ],
   },
-  standing: 'defazio2024',
+  provenance: { published: 'defazio2024' },
 
   // Steps too short to reach the minimizer do better than the bound.
   attainedAt: ({ c, T }) => worstCase(Math.max(c, 0.75), T),

@@ -26,7 +26,7 @@ export default theorem({
   claims: {
     stable: {
       claim: 'sum_{j<=k} gap_j <= ((1 - a/2)^(-2*beta/(1 - beta)) - 1)*D^2/(2*L*(eta*beta)^2) when a < 2 and beta > 0',
-      standing: 'derived: docs/explanation/derivations.md#schedule-free-on-a-quadratic',
+      provenance: { derived: 'docs/explanation/derivations.md#schedule-free-on-a-quadratic' },
       tightness: { 0.45: scalarQuadratic(0.1, 0.5, 30) },
       mutants: {
         'D^2/(2*eta*beta) when a < 2 and beta > 0': {
@@ -37,7 +37,7 @@ export default theorem({
     },
     unstable: {
       claim: 'dist >= abs(1 - (1 - a)^(k + 1))/(a*(k + 1))*D when a > 2 and h == L',
-      standing: 'derived: docs/explanation/derivations.md#schedule-free-on-a-quadratic',
+      provenance: { derived: 'docs/explanation/derivations.md#schedule-free-on-a-quadratic' },
       assumes: ['isotropic(h)'],
       summary: 'beyond the limit the run diverges',
       attainedAt: scalarQuadratic(3, 0, 5),

@@ -29,7 +29,7 @@ export default theorem({
   where: { h: 'c*(1 - k/T)^p*(1 + b*cos(2*k))/(1 + b)', H: 'H0 = 0, H+ = H + h' },
   method: gradientDescent({ eta: 'h/L' }),
   claim: 'gap <= L*D^2/(2*(1 + 2*H))',
-  standing: 'derived: docs/explanation/derivations.md#any-schedule-smooth',
+  provenance: { derived: 'docs/explanation/derivations.md#any-schedule-smooth' },
   proofIdea:
     'Add the interpolation inequalities between neighbors and towards the minimizer, with weights made of the sums ' +
     'of the steps. All losses but the last cancel. The remaining terms are squared differences of gradients, with ' +

@@ -30,7 +30,7 @@ export default theorem({
     Q: 'what the constant part costs',
   },
   claim: 'gap <= D*G*sqrt(Q/N)*(c + 1/c)/2 when k == T',
-  standing: 'derived: docs/explanation/derivations.md#a-cooldown',
+  provenance: { derived: 'docs/explanation/derivations.md#a-cooldown' },
   proofIdea:
     'In the exact formula for any schedule, with steps of size 1, the cooldown gives $M = m$, which exceeds twice ' +
     'the sum of its steps by 1. Each constant step before it adds $2 + 1/M$. So $M$ comes to at least $N$, and the ' +

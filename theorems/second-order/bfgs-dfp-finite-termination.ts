@@ -54,7 +54,7 @@ export default theorem({
   claims: {
     end: {
       claim: 'x_n = 0',
-      standing: 'nocedal2006, Theorem 6.4',
+      provenance: { published: 'nocedal2006, Theorem 6.4' },
       scale: '|z|',
       mutants: { 'x_{n-1} = 0': 'claims termination after n - 1 iterations' },
       without: {
@@ -67,12 +67,12 @@ export default theorem({
     },
     inverse: {
       claim: 'H_n = A^-1',
-      standing: 'nocedal2006, Theorem 6.4',
+      provenance: { published: 'nocedal2006, Theorem 6.4' },
       mutants: { 'H_{n-1} = A^-1': 'claims the exact inverse Hessian after n - 1 updates' },
     },
     conjugate: {
       claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
-      standing: 'nocedal2006, Theorem 6.4',
+      provenance: { published: 'nocedal2006, Theorem 6.4' },
       scale: '|z|',
       summary: 'the iterates are those of conjugate gradients',
       mutants: {

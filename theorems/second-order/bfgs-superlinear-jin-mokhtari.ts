@@ -51,7 +51,7 @@ export default theorem({
     H: 'estimates of the inverse Hessian',
   },
   claim: '|x_k| <= (1/k)^(k/2)*|x_0|',
-  standing: 'jin2023',
+  provenance: { published: 'jin2023' },
   proofIdea:
     'An update lowers the squared error of the matrix by about its squared error along the step, up to the change ' +
     'of the Hessian. The run converges linearly, so these changes have a small sum, and the errors along the steps ' +

@@ -44,14 +44,14 @@ export default theorem({
   claims: {
     bfgs: {
       claim: 'lambda_k <= (n*kappa/k)^(k/2)*lambda_0 when phi == 1',
-      standing: 'rodomanov2021',
+      provenance: { published: 'rodomanov2021' },
       mutants: {
         '(n/k)^(k/2)*lambda_0': { counterexample: illConditioned(1, 12), reason: 'omits the condition number' },
       },
     },
     sharper: {
       claim: 'lambda_k <= (2*(kappa^(n/k) - 1))^(k/2)*sqrt(kappa)*lambda_0 when phi == 1',
-      standing: 'rodomanov2021new',
+      provenance: { published: 'rodomanov2021new' },
       mutants: {
         '(kappa^(1/k) - 1)^(k/2)*sqrt(kappa)*lambda_0': {
           counterexample: illConditioned(1, 10),
@@ -62,7 +62,7 @@ export default theorem({
     dfp: {
       claim: 'lambda_k <= (n*kappa^2/k)^(k/2)*lambda_0',
       summary: 'for DFP and the convex Broyden class',
-      standing: 'rodomanov2021',
+      provenance: { published: 'rodomanov2021' },
       mutants: {
         '(n/k)^(k/2)*lambda_0': { counterexample: illConditioned(0, 12), reason: 'omits the condition number' },
       },
@@ -70,7 +70,7 @@ export default theorem({
     linear: {
       claim: 'lambda_k <= (1 - 1/kappa)^k*lambda_0',
       summary: 'the linear rate of gradient descent holds from the start',
-      standing: 'rodomanov2021',
+      provenance: { published: 'rodomanov2021' },
       attainedAt: on({ a: [0.1, 1], z: [1, 0], phi: 1, k: 1 }),
       mutants: { '(1 - 1/kappa)^(2*k)*lambda_0': 'claims the contraction factor (1 - 1/kappa)^2' },
       without: {

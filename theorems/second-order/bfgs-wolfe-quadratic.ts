@@ -17,8 +17,10 @@ export default theorem({
   claims: {
     published: {
       claim: 'gap <= (2*(kappa^(13*d/(6*k)) - 1))^k*kappa*Delta when k >= 1',
-      standing: 'rodomanov2021new',
-      seen: 'only in the first author’s slides of March 2023, for unit steps',
+      provenance: {
+        published: 'rodomanov2021new',
+        versionRead: 'only in the first author’s slides of March 2023, for unit steps',
+      },
       mutants: {
         [WITHOUT_DIMENSION]: { counterexample: fourScales(), reason: 'omits the dimension d and the factor 2' },
       },
@@ -26,7 +28,7 @@ export default theorem({
     sharper: {
       claim: 'gap <= (2*(kappa^(d/k) - 1))^k*kappa*Delta when k >= 1',
       summary: 'with the exponent d/k in place of 13 d/(6 k)',
-      standing: 'derived: docs/explanation/line-searches.md#bfgs-on-quadratics',
+      provenance: { derived: 'docs/explanation/line-searches.md#bfgs-on-quadratics' },
       mutants: {
         [WITHOUT_DIMENSION]: { counterexample: fourScales(), reason: 'omits the dimension d and the factor 2' },
       },

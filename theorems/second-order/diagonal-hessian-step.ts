@@ -29,8 +29,9 @@ export default theorem({
   where: { 'f(w)': '|A*w - b|^2/2', D: 'diag(diag(∇²f(x)))' },
   symbols: { f: 'the loss', A: 'inputs', b: 'labels', x: 'weights', D: 'diagonal of the Hessian', eta: 'step size' },
   claim: 'f(x - eta*D^-1*∇f(x)) <= f(x) when eta <= 2/d',
-  standing:
-    'derived: The preconditioned Hessian is positive semidefinite with trace d, so its eigenvalues are at most d.',
+  provenance: {
+    derived: 'The preconditioned Hessian is positive semidefinite with trace d, so its eigenvalues are at most d.',
+  },
   proofIdea:
     'Scaled by its diagonal, the Hessian is positive semidefinite and has the trace $d$. So its largest eigenvalue ' +
     'is at most $d$.',

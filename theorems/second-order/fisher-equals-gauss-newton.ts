@@ -24,7 +24,7 @@ export default theorem({
     H: 'its Hessian in the logits, the same for all labels',
   },
   claim: "sum_y p_y*g_y*g_y' = J'*H*J",
-  standing: 'martens2020',
+  provenance: { published: 'martens2020' },
   scale: '|J|_F^2',
   proofIdea:
     'For natural parameters, the Hessian of the loss in the outputs does not depend on the label. It equals the ' +

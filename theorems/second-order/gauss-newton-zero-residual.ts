@@ -57,7 +57,7 @@ export default theorem({
   claims: {
     plain: {
       claim: '|x + p| <= M/(2*sigma)*|x|^2 when lambda == 0',
-      standing: 'derived: x + p = pinv(J) (J x - r), and the Taylor remainder satisfies |J x - r| <= M |x|^2/2.',
+      provenance: { derived: 'x + p = pinv(J) (J x - r), and the Taylor remainder satisfies |J x - r| <= M |x|^2/2.' },
       scale: '|x|',
       attainedAt: scalarResidual(0),
       mutants: {
@@ -74,8 +74,10 @@ export default theorem({
     },
     damped: {
       claim: '|x + p| <= (lambda*|x| + sigma*M/2*|x|^2)/(sigma^2 + lambda) when lambda <= sigma^2',
-      standing:
-        'derived: x + p = (J^T J + lambda I)^-1 (lambda x + J^T (J x - r)). Bound the Taylor remainder as before; s/(s^2 + lambda) decreases for s^2 >= lambda.',
+      provenance: {
+        derived:
+          'x + p = (J^T J + lambda I)^-1 (lambda x + J^T (J x - r)). Bound the Taylor remainder as before; s/(s^2 + lambda) decreases for s^2 >= lambda.',
+      },
       scale: '|x|',
       summary: 'a fixed damping leaves a fixed fraction',
       attainedAt: scalarResidual(0.1),

@@ -24,8 +24,10 @@ export default theorem({
   claims: {
     general: {
       claim: 'gradNorm <= eps*gradNorm_{k-1} + (1 + eps)^2*quadratic when k >= 1',
-      standing:
-        'derived: The new gradient is the residual plus a Taylor remainder of at most M |s|^2/2, and the step satisfies |s| <= (1 + eps) |∇f(x)|/mu.',
+      provenance: {
+        derived:
+          'The new gradient is the residual plus a Taylor remainder of at most M |s|^2/2, and the step satisfies |s| <= (1 + eps) |∇f(x)|/mu.',
+      },
       attainedAt: [nearMinimizer(0.5), nearMinimizer(0.1)],
       mutants: {
         quadratic: 'omits the linear term, which comes from the inexact solves',
@@ -34,7 +36,7 @@ export default theorem({
     },
     'exact solves': {
       claim: 'gradNorm <= quadratic when k >= 1 and eps == 0',
-      standing: 'boyd2004, Section 9.5.3',
+      provenance: { published: 'boyd2004, Section 9.5.3' },
       summary: 'near the minimum, exact steps double the correct digits',
       tightness: { 0.99: exactSolves(0.001) },
       mutants: { 'M^2/mu^4*gradNorm_{k-1}^3': 'claims cubic instead of quadratic convergence' },

@@ -37,16 +37,20 @@ export default theorem({
   claims: {
     below: {
       claim: 'lambdaMin(H_m) >= 1/((m + 1)*kappa)',
-      standing:
-        'derived: The inverse of H_0 is |y|^2/<s, y> <= kappa times the identity. Each update of the inverse subtracts a positive semidefinite matrix and adds one of norm |y|^2/<s, y> <= kappa.',
+      provenance: {
+        derived:
+          'The inverse of H_0 is |y|^2/<s, y> <= kappa times the identity. Each update of the inverse subtracts a positive semidefinite matrix and adds one of norm |y|^2/<s, y> <= kappa.',
+      },
       tightness: { 0.9: largeAnglePair([-0.6, 0.8]) },
       mutants: { '1/kappa': 'claims the lower bound 1/L of the exact inverse Hessian' },
     },
     above: {
       claim: 'lambdaMax(H_m) <= (q^(m + 1) - 1)/(q - 1)',
       summary: 'the upper bound',
-      standing:
-        'derived: |V_i|^2 = |s|^2 |y|^2/<s, y>^2 <= q and |s|^2/<s, y> <= 1, so |H_i| <= q |H_{i-1}| + 1, with |H_0| <= 1.',
+      provenance: {
+        derived:
+          '|V_i|^2 = |s|^2 |y|^2/<s, y>^2 <= q and |s|^2/<s, y> <= 1, so |H_i| <= q |H_{i-1}| + 1, with |H_0| <= 1.',
+      },
       mutants: {
         '1': {
           counterexample: largeAnglePair([-0.99, 0.14]),

@@ -52,7 +52,7 @@ export default theorem({
   claims: {
     iterates: {
       claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
-      standing: 'kolda1998',
+      provenance: { published: 'kolda1998' },
       scale: '|z|',
       mutants: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
       without: {
@@ -60,11 +60,16 @@ export default theorem({
         'exact line search': { where: { s_t: 'p_t' }, reason: 'with unit steps, the directions are not conjugate' },
       },
     },
-    end: { claim: 'x_n = 0', standing: 'kolda1998', scale: '|z|', mutants: { 'x_{n-1} = 0': 'a step less' } },
+    end: {
+      claim: 'x_n = 0',
+      provenance: { published: 'kolda1998' },
+      scale: '|z|',
+      mutants: { 'x_{n-1} = 0': 'a step less' },
+    },
     rate: {
       claim: 'lambda_k <= 2*q^k*lambda_0 when n >= 2 and k <= n',
       summary: 'the Chebyshev bound of conjugate gradients',
-      standing: 'derived: Combine the first claim with momentum/conjugate-gradient-energy-norm.',
+      provenance: { derived: 'Combine the first claim with momentum/conjugate-gradient-energy-norm.' },
       mutants: { 'q^(2*k)*lambda_0': 'twice the rate' },
     },
   },

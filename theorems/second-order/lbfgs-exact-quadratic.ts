@@ -15,7 +15,7 @@ export default theorem({
   when: 'kappa > 1',
   symbols: { m: 'number of stored pairs', q: 'contraction factor' },
   claim: 'energy <= 2*q^k*energy0',
-  standing: 'derived: Combine second-order/lbfgs-equals-cg with momentum/conjugate-gradient-energy-norm.',
+  provenance: { derived: 'Combine second-order/lbfgs-equals-cg with momentum/conjugate-gradient-energy-norm.' },
 
   proofIdea: 'With exact line search on a quadratic, L-BFGS has the iterates of conjugate gradients.',
   mutants: { 'q^k*energy0': { counterexample: valley(1), reason: 'omits the factor 2' } },

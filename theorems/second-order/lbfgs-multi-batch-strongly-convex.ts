@@ -25,14 +25,16 @@ export default theorem({
     G: 'largest gradient norm of the run so far [F/X]',
   },
   claim: 'gap <= (1 - 2*alpha*a*mu)^k*Delta + (1 - (1 - 2*alpha*a*mu)^k)*alpha*b^2*G^2*L/(4*a*mu)',
-  standing:
-    'derived: The descent lemma and strong convexity give gap+ <= (1 - 2 alpha a mu) gap + L (alpha b G)^2/2. Unroll this recursion.',
+  provenance: {
+    derived:
+      'The descent lemma and strong convexity give gap+ <= (1 - 2 alpha a mu) gap + L (alpha b G)^2/2. Unroll this recursion.',
+  },
   falseClaims: {
     'gap <= (1 - 2*alpha*a*mu)^k*Delta + (1 - (1 - alpha*a*mu)^k)*alpha*b^2*G^2*L/(4*a*mu)': {
       source: 'berahas2016, Theorem 3.2',
       erratum: {
         kind: 'slip',
-        seen: 'The preprint arXiv:1605.06049v2, not the version in the proceedings.',
+        versionRead: 'The preprint arXiv:1605.06049v2, not the version in the proceedings.',
         setting:
           'The function is μ-strongly convex and L-smooth. The method is `x+ = x - alpha*H*∇f(x)`, and the ' +
           'eigenvalues of H lie between a and b. The source assumes that G² bounds the second moment of the ' +

@@ -22,7 +22,7 @@ export default theorem({
   claims: {
     nonconvex: {
       claim: 'min_{j<k} |∇f(x_j)|^2 <= K*L*Delta/(c*(1 - c)*k) when k >= 1',
-      standing: 'derived: docs/explanation/derivations.md#l-bfgs',
+      provenance: { derived: 'docs/explanation/derivations.md#l-bfgs' },
       mutants: {
         'K*L*Delta/(c*k)': {
           counterexample: on(wellConditioned(), { c: 0.99 }),
@@ -34,7 +34,7 @@ export default theorem({
       claim: 'gap <= (1 - 2*c*(1 - c)*mu/(K*L))^k*Delta',
       assumes: ['pl(mu)'],
       summary: 'a linear rate under the PL inequality',
-      standing: 'derived: docs/explanation/derivations.md#l-bfgs',
+      provenance: { derived: 'docs/explanation/derivations.md#l-bfgs' },
       mutants: {
         '(1 - sqrt(mu/L))^k*Delta': {
           counterexample: valley(),

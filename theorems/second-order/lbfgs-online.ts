@@ -24,14 +24,16 @@ export default theorem({
     G: 'largest gradient norm of the run so far [F/X]',
   },
   claim: 'gap <= max(eps^2*C*L*G^2/(2*c^2*(2*mu*eps - C)), t0*Delta)/(t0 + k) when C < 2*mu*eps',
-  standing:
-    'derived: Let t = k + t0, q = 2 mu eps/C and B = L (eps G/c)^2/2, and let Q be the maximum in the claim. Lemma 4 of the source puts the eigenvalues of H between 1/C and 1/c for k >= 1. With the first matrix I/L instead of I, this also holds for k = 0, since c <= L <= C. So gap+ <= (1 - q/t) gap + B/t^2. If t >= q, then gap <= Q/t and B <= (q - 1) Q give gap+ <= (t - 1) Q/t^2 <= Q/(t + 1). Otherwise Q/(t + 1) >= B/q^2 >= G^2/(2 mu), because C >= 2 c, and this bounds every gap by strong convexity.',
+  provenance: {
+    derived:
+      'Let t = k + t0, q = 2 mu eps/C and B = L (eps G/c)^2/2, and let Q be the maximum in the claim. Lemma 4 of the source puts the eigenvalues of H between 1/C and 1/c for k >= 1. With the first matrix I/L instead of I, this also holds for k = 0, since c <= L <= C. So gap+ <= (1 - q/t) gap + B/t^2. If t >= q, then gap <= Q/t and B <= (q - 1) Q give gap+ <= (t - 1) Q/t^2 <= Q/(t + 1). Otherwise Q/(t + 1) >= B/q^2 >= G^2/(2 mu), because C >= 2 c, and this bounds every gap by strong convexity.',
+  },
   falseClaims: {
     'gap <= max((eps*t0)^2*C*L*G^2/(2*c^2*(2*mu*eps*t0 - C)), t0*Delta)/(t0 + k) when C < 2*mu*eps*t0': {
       source: 'mokhtari2015, Theorem 7',
       erratum: {
         kind: 'slip',
-        seen: 'Journal of Machine Learning Research, volume 16 (2015).',
+        versionRead: 'Journal of Machine Learning Research, volume 16 (2015).',
         setting:
           'The function is μ-strongly convex and L-smooth in d dimensions. The method is L-BFGS with memory m and ' +
           'the step sizes `eps/(k + t0)`. Its first matrix is I in the source’s Algorithm 2, and I/L in our theorem ' +

@@ -14,7 +14,7 @@ export default theorem({
   where: ['m ∈ ℕ', '0 < c < 1'],
   symbols: { m: 'memory', c: 'constant of the Armijo condition' },
   claim: 'gap <= (1 - 2*c*min(1/kappa, 4*(1 - c)*kappa/(1 + kappa)^2))^k*Delta',
-  standing: 'derived: docs/explanation/derivations.md#l-bfgs',
+  provenance: { derived: 'docs/explanation/derivations.md#l-bfgs' },
 
   proofIdea:
     'In the norm of the Hessian, an update replaces the matrix by the identity along the step, and compresses the ' +

@@ -31,8 +31,7 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[gap] <= q^k*Delta when a*mu > 1/(2*N*eta) + 2*eta*b^2*L^2',
-      standing: 'moritz2016, Theorem 7',
-      seen: 'AISTATS 2016',
+      provenance: { published: 'moritz2016, Theorem 7', versionRead: 'AISTATS 2016' },
       mutants: {
         '(eta*b^2*L^2/(a*mu - eta*b^2*L^2))^k*Delta': {
           counterexample: parabolas([1], 0.01, 130),
@@ -47,8 +46,10 @@ export default theorem({
     anyLength: {
       claim: 'E[gap] <= q^k*Delta',
       summary: 'the same bound for epochs of any length',
-      standing:
-        'derived: The gradient estimate at y has a second moment of at most 4 L (f(y) - f* + f(x) - f*). By Lemma 4 of the source and the descent lemma, an inner step lowers E f(y) by at least 2 eta (a mu - eta b^2 L^2)(f(y) - f*) - 2 eta^2 b^2 L^2 (f(x) - f*). Sum over the epoch.',
+      provenance: {
+        derived:
+          'The gradient estimate at y has a second moment of at most 4 L (f(y) - f* + f(x) - f*). By Lemma 4 of the source and the descent lemma, an inner step lowers E f(y) by at least 2 eta (a mu - eta b^2 L^2)(f(y) - f*) - 2 eta^2 b^2 L^2 (f(x) - f*). Sum over the epoch.',
+      },
     },
   },
 

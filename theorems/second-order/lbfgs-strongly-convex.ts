@@ -19,7 +19,7 @@ export default theorem({
     K: 'bound on the condition number of the inverse Hessian estimate',
   },
   claim: 'gap <= (1 - 2*c*(1 - c)/(kappa*K))^k*Delta',
-  standing: 'derived: docs/explanation/derivations.md#l-bfgs',
+  provenance: { derived: 'docs/explanation/derivations.md#l-bfgs' },
 
   proofIdea:
     'The matrix results from at most $m$ updates, so its condition number is bounded. An Armijo step then gains a ' +

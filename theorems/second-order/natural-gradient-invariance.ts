@@ -41,8 +41,10 @@ export default theorem({
     eta: 'step size',
   },
   claim: '|phi(v) - w| <= M/2*|v|^2',
-  standing:
-    'derived: The gradient and the Fisher matrix transform with the Jacobian A, so A v = w. The left side is then the Taylor remainder |phi(v) - A v|.',
+  provenance: {
+    derived:
+      'The gradient and the Fisher matrix transform with the Jacobian A, so A v = w. The left side is then the Taylor remainder |phi(v) - A v|.',
+  },
   scale: '|w|',
   proofIdea:
     'With $A$ the Jacobian of $\\phi$, the gradient becomes $A^T g$, and the Fisher matrix $A^T F A$. So the step ' +

@@ -50,7 +50,7 @@ export default theorem({
   claims: {
     general: {
       claim: '|u(w_k) - y|^2 <= (1 - eta)^k*|u(w_0) - y|^2',
-      standing: 'zhang2019, Theorem 1',
+      provenance: { published: 'zhang2019, Theorem 1' },
       scale: '|y|^2',
       mutants: { '(1 - eta)^(3*k)*|u(w_0) - y|^2': 'claims the exponent 3k, although linear models attain only 2k' },
       without: {
@@ -62,7 +62,7 @@ export default theorem({
     },
     linear: {
       claim: '|u(w_k) - y|^2 = (1 - eta)^(2*k)*|u(w_0) - y|^2 when C == 0',
-      standing: 'derived: For a linear model, each step multiplies the residual by 1 - eta.',
+      provenance: { derived: 'For a linear model, each step multiplies the residual by 1 - eta.' },
       scale: '|y|^2',
       mutants: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'replaces eta by 1.02 eta in the contraction factor' },
     },

@@ -45,8 +45,7 @@ export default theorem({
   claims: {
     upper: {
       claim: 'E[h(w_k)] <= (1 - (1 - a)^(2*k))*level + (1 - b)^(2*k)*h(z)',
-      standing: 'martens2020, Theorem 5',
-      seen: 'JMLR 21',
+      provenance: { published: 'martens2020, Theorem 5', versionRead: 'JMLR 21' },
       attainedAt: scalarQuadratic(),
       mutants: {
         '(1 - (1 - a)^(2*k))*alpha/4*tr(B^-1*Sigma) + (1 - b)^(2*k)*h(z)':
@@ -56,8 +55,7 @@ export default theorem({
     lower: {
       claim: 'E[h(w_k)] >= (1 - (1 - b)^(2*k))*level + (1 - a)^(2*k)*h(z)',
       summary: 'the matching lower bound',
-      standing: 'martens2020, Theorem 5',
-      seen: 'JMLR 21',
+      provenance: { published: 'martens2020, Theorem 5', versionRead: 'JMLR 21' },
       mutants: {
         level: {
           counterexample: on(scalarQuadratic(), { z: [0] }),
@@ -68,8 +66,7 @@ export default theorem({
     averaged: {
       claim: 'E[h(mean_{t=0}^{k} w_t)] <= min(tr(H^-1*Sigma)/(2*(k + 1)), level) + start',
       summary: 'with averaging, the leading term does not depend on B',
-      standing: 'martens2020, Theorem 6',
-      seen: 'JMLR 21',
+      provenance: { published: 'martens2020, Theorem 6', versionRead: 'JMLR 21' },
       mutants: { 'min(tr(H^-1*Sigma)/(2*(k + 1)^2), level) + start': 'claims a noise term of order 1/k^2' },
     },
   },

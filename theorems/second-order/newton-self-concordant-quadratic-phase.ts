@@ -22,7 +22,7 @@ export default theorem({
   },
   where: { r: 'decrement/sqrt(s)', before: 'decrement_{k-1}/sqrt(s)' },
   claim: 'r <= (before/(1 - before))^2 when k >= 1 and before < 1',
-  standing: 'nesterov2018, Theorem 5.2.2',
+  provenance: { published: 'nesterov2018, Theorem 5.2.2' },
   proofIdea:
     'The new gradient is the change of the Hessian along the step, which self-concordance bounds by ' +
     '$\\lambda^2/(1 - \\lambda)$ in the old norm. The new norm is at most $1/(1 - \\lambda)$ times as large.',

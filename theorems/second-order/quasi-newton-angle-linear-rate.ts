@@ -19,8 +19,10 @@ export default theorem({
   when: 'eps < 1',
   symbols: { eps: '$\\epsilon$ sine of the largest angle', q: 'contraction factor of the gap' },
   claim: 'gap <= q^k * Delta',
-  standing:
-    'derived: By the descent lemma, the line search gains at least (1 - eps^2) |∇f(x)|^2/(2 L). Apply the PL inequality.',
+  provenance: {
+    derived:
+      'By the descent lemma, the line search gains at least (1 - eps^2) |∇f(x)|^2/(2 L). Apply the PL inequality.',
+  },
 
   testRanges: { T: '1..15' },
   proof: {

@@ -24,14 +24,16 @@ export default theorem({
     G: 'largest gradient norm of the run so far [F/X]',
   },
   claim: 'gap <= max(L*(b*beta*G)^2/min(2*(2*a*mu*beta - 1), 1), Delta)/(k + 1)',
-  standing:
-    'derived: Let t = k + 1, q = 2 a mu beta and B = L (b beta G)^2/2, and let Q be the maximum in the claim. The descent lemma gives gap+ <= (1 - q/t) gap + B/t^2. If t >= q, then gap <= Q/t and B <= (q - 1) Q give gap+ <= (t - 1) Q/t^2 <= Q/(t + 1). Otherwise gap+ <= B/t^2 <= 2 B/(t + 1) <= Q/(t + 1).',
+  provenance: {
+    derived:
+      'Let t = k + 1, q = 2 a mu beta and B = L (b beta G)^2/2, and let Q be the maximum in the claim. The descent lemma gives gap+ <= (1 - q/t) gap + B/t^2. If t >= q, then gap <= Q/t and B <= (q - 1) Q give gap+ <= (t - 1) Q/t^2 <= Q/(t + 1). Otherwise gap+ <= B/t^2 <= 2 B/(t + 1) <= Q/(t + 1).',
+  },
   falseClaims: {
     'gap <= max(L*(b*beta*G)^2/(2*(2*a*mu*beta - 1)), Delta)/(k + 1)': {
       source: 'byrd2016, Theorem 3.2',
       erratum: {
         kind: 'slip',
-        seen: 'The preprint of 17 February 2015, not the journal version.',
+        versionRead: 'The preprint of 17 February 2015, not the journal version.',
         setting:
           'The function is μ-strongly convex and L-smooth. The method is `x+ = x - beta/(k + 1)*H*∇f(x)`, and the ' +
           'eigenvalues of H lie between a and b. Our k + 1 is the source’s k. Assumption (3.14) bounds the second ' +

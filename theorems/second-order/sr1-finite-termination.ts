@@ -34,7 +34,7 @@ export default theorem({
     H: 'estimates of the inverse Hessian',
   },
   claim: 'x_{n+1} = 0',
-  standing: 'nocedal2006, Theorem 6.1',
+  provenance: { published: 'nocedal2006, Theorem 6.1' },
   scale: '|z|',
   proofIdea:
     'On a quadratic each update keeps the secant equations of all earlier steps. After $n$ independent steps the ' +

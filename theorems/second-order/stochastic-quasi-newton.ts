@@ -23,8 +23,10 @@ export default theorem({
     floor: '$\\delta$ noise floor [F]',
   },
   claim: 'E[gap] <= floor + (1 - eta*mu*a)^k*(Delta - floor)',
-  standing:
-    'derived: The direction H g satisfies <∇f, E[H g]> >= a |∇f|^2 and E|H g|^2 <= b^2 (|∇f|^2 + sigma^2). These are the hypotheses of Theorem 4.6 of Bottou, Curtis and Nocedal.',
+  provenance: {
+    derived:
+      'The direction H g satisfies <∇f, E[H g]> >= a |∇f|^2 and E|H g|^2 <= b^2 (|∇f|^2 + sigma^2). These are the hypotheses of Theorem 4.6 of Bottou, Curtis and Nocedal.',
+  },
   proofIdea:
     'The matrix is known before the sample, so the mean step gains at least $\\eta a\\|\\nabla f\\|^2$. Its square ' +
     'costs at most $b^2$ times that of SGD. The rest is the proof for SGD.',

@@ -32,7 +32,7 @@ export default theorem({
     p: 'the Cauchy point',
   },
   claim: 'm(0_d) - m(p) >= |g|*min(R, |g|/|B|_2)/2',
-  standing: 'nocedal2006, Lemma 4.3',
+  provenance: { published: 'nocedal2006, Lemma 4.3' },
   proofIdea:
     'Along the gradient the model is a quadratic with the slope $\\|g\\|$ and a curvature of at most $\\|B\\|$. Up ' +
     'to the length $\\|g\\|/\\|B\\|$ it keeps half of the first-order decrease.',

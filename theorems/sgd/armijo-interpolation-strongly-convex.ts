@@ -45,8 +45,10 @@ export default theorem({
   claims: {
     distance: {
       claim: 'E[distSquared] <= (1 - mu*A)^k*D^2',
-      standing:
-        'derived: By the descent lemma every t <= 2 (1 - c)/L passes the test, so the search ends with some t >= A that passes it. As x* minimizes f_i, c t |∇f_i(x)|^2 <= f_i(x) - f_i(x*). With mu_i-strong convexity, expanding the square gives |x+ - x*|^2 <= (1 - mu_i A) |x - x*|^2 - (2 - 1/c) A (f_i(x) - f_i(x*)). Drop the last term, and average over i.',
+      provenance: {
+        derived:
+          'By the descent lemma every t <= 2 (1 - c)/L passes the test, so the search ends with some t >= A that passes it. As x* minimizes f_i, c t |∇f_i(x)|^2 <= f_i(x) - f_i(x*). With mu_i-strong convexity, expanding the square gives |x+ - x*|^2 <= (1 - mu_i A) |x - x*|^2 - (2 - 1/c) A (f_i(x) - f_i(x*)). Drop the last term, and average over i.',
+      },
       assumes: ['mean-strongly-convex(mu)'],
       tightness: { 0.99: on(oneCurvedComponent, { b: 0.7, h: 0.05, T: 1 }) },
       mutants: {
@@ -58,8 +60,10 @@ export default theorem({
     },
     average: {
       claim: 'E[avgGap] <= c*D^2/((2*c - 1)*A*k) when k >= 1 and c > 0.5',
-      standing:
-        'derived: Take the expectation of the last inequality in the derivation of the claim `distance`, with mu_i = 0. Sum over k steps, and use Jensen’s inequality.',
+      provenance: {
+        derived:
+          'Take the expectation of the last inequality in the derivation of the claim `distance`, with mu_i = 0. Sum over k steps, and use Jensen’s inequality.',
+      },
       summary: 'needs no strong convexity',
       mutants: {
         'c*D^2/(8*(2*c - 1)*A*k)': {

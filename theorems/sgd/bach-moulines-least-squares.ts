@@ -52,7 +52,7 @@ export default theorem({
     f: 'risk above the least',
   },
   claim: 'E[f(1/n*sum_{t=0}^{n-1} theta_t)] <= (sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(2*n)',
-  standing: 'bach2013, Theorem 1',
+  provenance: { published: 'bach2013, Theorem 1' },
   proofIdea:
     'Split the error into a bias term from the initial point and a variance term from the noise. For the average, ' +
     'the recursion with the mean Hessian telescopes. What the random Hessians add is expanded in a geometric series ' +

@@ -19,8 +19,10 @@ export default theorem({
   where: { bias: '(p - 1)^(p - 1)/p^p' },
   symbols: { tau: 'length at which samples are clipped [F/X]', bias: 'what clipping takes from the mean' },
   claim: 'E[meanGap] <= (1 + bias)*R*G*k^((1 - p)/p) when k == T',
-  standing:
-    'derived: By sgd/clipping-bias-and-second-moment, the clipped gradient has a second moment of at most G^p tau^(2 - p), and its mean is within bias G^p tau^(1 - p) of the gradient. Expand |x+ - x*|^2, use convexity and |x - x*| <= R, and sum: E[meanGap] <= R^2/(2 eta T) + eta G^p tau^(2 - p)/2 + bias R G^p tau^(1 - p). The three terms are 1/2, 1/2 and bias times R G T^((1 - p)/p).',
+  provenance: {
+    derived:
+      'By sgd/clipping-bias-and-second-moment, the clipped gradient has a second moment of at most G^p tau^(2 - p), and its mean is within bias G^p tau^(1 - p) of the gradient. Expand |x+ - x*|^2, use convexity and |x - x*| <= R, and sum: E[meanGap] <= R^2/(2 eta T) + eta G^p tau^(2 - p)/2 + bias R G^p tau^(1 - p). The three terms are 1/2, 1/2 and bias times R G T^((1 - p)/p).',
+  },
   proofIdea:
     'Clipping at $\\tau$ leaves a mean square of at most $G^p \\tau^{2 - p}$, and a bias of the order ' +
     '$G^p \\tau^{1 - p}$. Put both into the proof for SGD. Step and threshold make the terms alike.',

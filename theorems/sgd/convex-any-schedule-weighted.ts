@@ -29,7 +29,7 @@ export default theorem({
   claims: {
     average: {
       claim: 'E[f((sum_{j<k} eta_j*x_j)/(sum_{j<k} eta_j)) - f*] <= (D^2 + G^2*S2)/(2*S1) when k >= 1',
-      standing: 'nemirovski2009, Section 2.2',
+      provenance: { published: 'nemirovski2009, Section 2.2' },
       proof: {
         invariant: '|x - x*|^2 + 2*sum_{j<k} eta_j*(f(x_j) - f*) <= D^2 + G^2*S2',
         step: { 'convex(x, x*)': '2*eta', 'bounded-second-moment': 'eta^2' },
@@ -42,13 +42,15 @@ export default theorem({
       claim:
         'E[f((sum_{j<k} eta_j*x_j)/(sum_{j<k} eta_j)) - f*] <= G*D*(2 + log(k))/(4*(sqrt(k + 1) - 1)) when k >= 1 and c == 1 and q == 0.5 and b == 0',
       summary: 'step sizes D/(G sqrt(k + 1)) do not depend on the horizon',
-      standing:
-        'derived: In the claim `average`, the sum of 1/j up to k is at most 1 + log(k), and the sum of 1/sqrt(j) is at least 2 (sqrt(k + 1) - 1).',
+      provenance: {
+        derived:
+          'In the claim `average`, the sum of 1/j up to k is at most 1 + log(k), and the sum of 1/sqrt(j) is at least 2 (sqrt(k + 1) - 1).',
+      },
       mutants: { 'G*D*(2 + log(k))/(4*(k + 1))': 'claims the rate O(1/k)' },
     },
     gaps: {
       claim: 'E[(sum_{j<k} eta_j*(f(x_j) - f*))/(sum_{j<k} eta_j)] <= (D^2 + G^2*S2)/(2*S1) when k >= 1',
-      standing: 'nemirovski2009, Section 2.2',
+      provenance: { published: 'nemirovski2009, Section 2.2' },
       attainedAt: stepsToMinimizer(20),
     },
   },

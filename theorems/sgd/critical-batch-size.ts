@@ -42,16 +42,14 @@ export default theorem({
   claims: {
     best: {
       claim: "E[f(0_d) - f(x)] <= |g|^4/(2*g'*H*g)/(1 + tr(H*Sigma)/(B*g'*H*g))",
-      standing: 'mccandlish2018, equation (2.7)',
-      seen: 'arXiv v1',
+      provenance: { published: 'mccandlish2018, equation (2.7)', versionRead: 'arXiv v1' },
       attainedAt: [bestStep(1), bestStep(2), bestStep(3)],
       mutants: { "|g|^4/(2*(g'*H*g + tr(H*Sigma)))": 'uses the bound for the batch size 1 at every batch size' },
     },
     any: {
       claim: "E[f(0_d) - f(x)] = eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B)",
       summary: 'the expected decrease for every step size',
-      standing: 'mccandlish2018, equation (2.5)',
-      seen: 'arXiv v1',
+      provenance: { published: 'mccandlish2018, equation (2.5)', versionRead: 'arXiv v1' },
       scale: "eta*|g|^2 + eta^2*(g'*H*g + tr(H*Sigma))",
       mutants: { "eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B^2)": 'claims a variance of order 1/B^2 instead of 1/B' },
     },

@@ -17,7 +17,7 @@ export default theorem({
   method: epochSgd({ eta: '1/(mu*2^k)', m: '4*2^k' }),
   testRanges: { T: '1..4' },
   claim: 'E[gap] <= 2*G^2/(mu*2^k) when k >= 1',
-  standing: 'hazan2014',
+  provenance: { published: 'hazan2014' },
   proofIdea:
     'An epoch leaves a gap of at most $D^2/(2\\eta T) + \\eta G^2/2$. By strong convexity $D^2$ is at most $2/\\mu$ ' +
     'times the gap before. With half the step for twice as long, both terms halve.',

@@ -42,7 +42,7 @@ export default theorem({
   claims: {
     published: {
       claim: 'E[distSquared] <= start + noise',
-      standing: 'gower2019, Theorem 3.1',
+      provenance: { published: 'gower2019, Theorem 3.1' },
       proof: {
         assuming: ['mu < L'],
         invariant: '|x - x*|^2 - noise <= start',

@@ -40,7 +40,7 @@ export default theorem({
   where: { start: '(1 - 2*eta*mu*(1 - h))^k*D^2', noise: 'eta*sigma2/(mu*(1 - h))' },
   symbols: { start: 'term of the initial point', noise: 'noise floor' },
   claim: 'E[distSquared] <= start + noise',
-  standing: 'needell2014, Theorem 2.1',
+  provenance: { published: 'needell2014, Theorem 2.1' },
   proofIdea:
     'An example drawn in proportion to its curvature is divided by it, so all have the mean curvature. Expand the ' +
     'squared distance: cocoercivity bounds the squared step by the progress and the noise at the minimizer.',

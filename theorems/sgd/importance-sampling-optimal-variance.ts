@@ -22,14 +22,14 @@ export default theorem({
   claims: {
     least: {
       claim: 'V(q) <= V(w/|w|_1)',
-      standing: 'zhao2015',
+      provenance: { published: 'zhao2015' },
       scale: '|g|_F^2/n',
       attainedAt: on({ g: [[0.4], [-0.8], [2]], w: [0.2, 0.4, 1] }),
       mutants: { 'V(w/|w|_1)/1.05': 'claims that the optimal probabilities beat all others by the factor 1.05' },
     },
     optimal: {
       claim: 'V(q) = (mean_i |g_i|)^2 - |mean_i g_i|^2',
-      standing: 'zhao2015',
+      provenance: { published: 'zhao2015' },
       scale: '|g|_F^2/n',
       summary: 'that least variance',
       mutants: { 'mean_i |g_i|^2 - |mean_i g_i|^2': 'uses the variance of uniform sampling' },

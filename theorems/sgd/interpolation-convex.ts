@@ -19,7 +19,7 @@ export default theorem({
   where: ['0 < eta <= 1/L'],
   when: 'D > 0',
   claim: 'E[meanGap] <= D^2/(2*eta*k) when k >= 1',
-  standing: 'derived: See the proof. The sources have other constants.',
+  provenance: { derived: 'See the proof. The sources have other constants.' },
 
   testRanges: { T: '1..4' },
   proof: {

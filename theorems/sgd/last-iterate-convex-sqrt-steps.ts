@@ -14,7 +14,7 @@ export default theorem({
   method: projectedSgd({ eta: 'c*diam/(G*sqrt(k + 1))' }),
   parameters: { c: '(0, inf)' },
   claim: 'E[gap] <= diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1) when k >= 1',
-  standing: 'shamir2013, Theorem 2',
+  provenance: { published: 'shamir2013, Theorem 2' },
   proofIdea:
     'Use the usual bound with an earlier iterate instead of the minimizer. It shows that the mean of the last $j$ ' +
     'losses is little above that of the last $j + 1$. These differences add up to a harmonic sum.',

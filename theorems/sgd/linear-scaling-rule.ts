@@ -26,7 +26,7 @@ export default theorem({
   claims: {
     floor: {
       claim: 'Var[x] = eta/(B*h*(2 - eta*h))',
-      standing: 'derived: The stationary variance solves V = (1 - eta h)^2 V + eta^2/B.',
+      provenance: { derived: 'The stationary variance solves V = (1 - eta h)^2 V + eta^2/B.' },
       mutants: {
         'eta/(2*h*B)': 'uses the approximation for small step sizes',
         'eta/(B^2*h*(2 - eta*h))': 'claims a variance of order 1/B^2 instead of 1/B',
@@ -34,7 +34,7 @@ export default theorem({
     },
     scaling: {
       claim: 'Var[y] = Var[x]*(2 - eta*h)/(2 - c*eta*h)',
-      standing: 'derived: Apply the claim `floor` with the step size c eta and the batch size c B.',
+      provenance: { derived: 'Apply the claim `floor` with the step size c eta and the batch size c B.' },
       mutants: { 'Var[x]': 'claims that the linear scaling rule is exact' },
       without: {
         'a step size proportional to the batch size': {

@@ -25,7 +25,7 @@ export default theorem({
   claims: {
     withReplacement: {
       claim: 'E[|mean_{b=1}^{B} g_{i_b} - mu|^2] = sigma2/B',
-      standing: 'cochran1977',
+      provenance: { published: 'cochran1977' },
       mutants: { 'sigma2/B^2': 'claims a variance of order 1/B^2 instead of 1/B' },
       without: {
         'uniform sampling': {
@@ -36,7 +36,7 @@ export default theorem({
     },
     withoutReplacement: {
       claim: 'E[|mean_{b=1}^{B} g_{p_b} - mu|^2] = sigma2/B*(n - B)/(n - 1)',
-      standing: 'cochran1977',
+      provenance: { published: 'cochran1977' },
       mutants: {
         'sigma2/B*(1 - B/n)': 'replaces n - 1 by n in the finite population correction',
         'sigma2/B': 'uses the variance of sampling with replacement',

@@ -27,7 +27,7 @@ export default theorem({
     S2: 'sum of the squared step sizes [X^4/F^2]',
   },
   claim: 'E[(sum_{j<k} eta_j*|∇f(x_j)|^2)/S1] <= (2*Delta + L*sigma2*S2)/S1 when k >= 1',
-  standing: 'bottou2018, Theorem 4.10',
+  provenance: { published: 'bottou2018, Theorem 4.10' },
   proofIdea:
     'By the descent lemma, step $j$ decreases $f$ in expectation by at least ' +
     '$\\eta_j \\|\\nabla f(x_j)\\|^2/2 - L\\eta_j^2\\sigma^2/2$. The total decrease is at most $\\Delta$.',

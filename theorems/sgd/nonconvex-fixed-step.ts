@@ -24,8 +24,10 @@ export default theorem({
   claims: {
     general: {
       claim: 'E[meanGradSquared] <= start + noise when k >= 1',
-      standing: 'ghadimi2013, Theorem 2.1',
-      seen: 'only in a Lean transcription of arXiv v1, and as quoted in arXiv:1910.01845v1, Theorem 6',
+      provenance: {
+        published: 'ghadimi2013, Theorem 2.1',
+        versionRead: 'only in a Lean transcription of arXiv v1, and as quoted in arXiv:1910.01845v1, Theorem 6',
+      },
       proofSketch: [
         {
           statement: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',

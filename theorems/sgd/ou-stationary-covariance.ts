@@ -49,8 +49,10 @@ export default theorem({
   claims: {
     lyapunov: {
       claim: 'H*S + S*H - eta*H*S*H = eta*(C - M^k*C*M^k)',
-      standing:
-        'derived: The sum S - M S M telescopes to eta^2 (C - M^k C M^k). Substitute M = I - eta H on the left, and divide by eta.',
+      provenance: {
+        derived:
+          'The sum S - M S M telescopes to eta^2 (C - M^k C M^k). Substitute M = I - eta H on the left, and divide by eta.',
+      },
       scale: '|C|_F + |S|_F',
       mutants: {
         'H*S + S*H = eta*(C - M^k*C*M^k)':
@@ -59,8 +61,10 @@ export default theorem({
     },
     covariance: {
       claim: "E[<u, x_k>^2] = u'*S*u",
-      standing:
-        'derived: x_k is the sum of -eta M^t B xi_{k-1-t} over t < k. The terms are independent, with the mean 0 and the covariances eta^2 M^t C M^t.',
+      provenance: {
+        derived:
+          'x_k is the sum of -eta M^t B xi_{k-1-t} over t < k. The terms are independent, with the mean 0 and the covariances eta^2 M^t C M^t.',
+      },
       scale: '|u|^2*|S|_F',
       summary: 'S is the covariance',
       mutants: { "k*eta^2*u'*C*u": 'ignores the contraction of earlier noise, as in a random walk' },

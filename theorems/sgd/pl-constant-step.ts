@@ -32,9 +32,11 @@ export default theorem({
   claims: {
     gap: {
       claim: 'E[gap] <= start + noise when eta*L <= 1 and mu <= L',
-      standing: 'bottou2018, Theorem 4.6',
-      seen: 'a conversion of the preprint',
-      differs: 'the PL inequality in place of strong convexity',
+      provenance: {
+        published: 'bottou2018, Theorem 4.6',
+        versionRead: 'a conversion of the preprint',
+        weakerHypotheses: 'the PL inequality in place of strong convexity',
+      },
       proofSketch: [
         {
           statement: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',
@@ -74,7 +76,7 @@ export default theorem({
     secondMoment: {
       claim: 'E[gap] <= (1 - 2*mu*eta)^k*Delta + floor when 2*mu*eta < 1',
       summary: 'the bound of Karimi et al.',
-      standing: 'karimi2016, Theorem 4',
+      provenance: { published: 'karimi2016, Theorem 4' },
       proof: {
         each: ['4*mu <= L'],
         lemmas: {

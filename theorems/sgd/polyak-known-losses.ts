@@ -15,7 +15,7 @@ export default theorem({
   method: polyakWithTarget('f_i(x*)'),
   testRanges: { T: '1..12' },
   claim: 'E[avgGap] <= G*D/sqrt(k) when k >= 1',
-  standing: 'garrigos2023',
+  provenance: { published: 'garrigos2023' },
   proofIdea:
     'A step lowers the squared distance by the squared excess of the example over its squared gradient. On average ' +
     'that is at least the squared gap over $G^2$. Add up over the steps.',

@@ -31,8 +31,10 @@ export default theorem({
   },
   symbols: { transient: 'term of the first and the last iterate', bias: 'term of the change of the Hessian' },
   claim: 'E[|mean_{j<k} x_j - x*|] <= sqrt(sigma2/k)/mu + transient + bias when k >= 1',
-  standing:
-    'derived: With the Hessian H at x*, the mean of H (x_j - x*) equals (x_0 - x_k)/(eta k), minus the mean noise, minus a mean of remainders of norm at most M/2 |x_j - x*|^2. The mean noise has a second moment of at most sigma^2/k, and E|x_j - x*|^2 <= (1 - eta mu)^j D^2 + eta sigma^2/mu by sgd/strongly-convex-additive-noise. Multiply by the inverse of H.',
+  provenance: {
+    derived:
+      'With the Hessian H at x*, the mean of H (x_j - x*) equals (x_0 - x_k)/(eta k), minus the mean noise, minus a mean of remainders of norm at most M/2 |x_j - x*|^2. The mean noise has a second moment of at most sigma^2/k, and E|x_j - x*|^2 <= (1 - eta mu)^j D^2 + eta sigma^2/mu by sgd/strongly-convex-additive-noise. Multiply by the inverse of H.',
+  },
   proofIdea:
     'Near the minimizer the gradient is the Hessian times the error. The mean of the stochastic gradients ' +
     'telescopes to $(x_0 - x_k)/(\\eta k)$. So the Hessian times the mean error is, up to small terms, the mean of ' +

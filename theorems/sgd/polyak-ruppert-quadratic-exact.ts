@@ -54,8 +54,10 @@ export default theorem({
     N: 'what the noise adds',
   },
   claim: 'E[f(1/k*sum_{t=0}^{k-1} x_t)] = S + N',
-  standing:
-    'derived: The sum of M^j over j < t is (I - M^t) H^(-1)/eta. So the sum of the k iterates is (I - M^k) H^(-1) z/eta, minus the sum of (I - M^t) H^(-1) B xi_{k-1-t} over t < k. The xi are independent with the mean 0 and the covariance I, so the mixed terms of the quadratic f vanish in expectation. As M and H commute, the other terms are S and N.',
+  provenance: {
+    derived:
+      'The sum of M^j over j < t is (I - M^t) H^(-1)/eta. So the sum of the k iterates is (I - M^k) H^(-1) z/eta, minus the sum of (I - M^t) H^(-1) B xi_{k-1-t} over t < k. The xi are independent with the mean 0 and the covariance I, so the mixed terms of the quadratic f vanish in expectation. As M and H commute, the other terms are S and N.',
+  },
   proofIdea:
     'Each iterate is linear in the initial point and in the noise, and so is their mean. A noise enters it by a ' +
     'geometric sum that tends to $H^{-1}$, whatever the step.',

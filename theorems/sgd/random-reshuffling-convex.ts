@@ -24,7 +24,7 @@ export default theorem({
   testRanges: { T: '1..3' },
   symbols: { h: 'step size as a fraction of the largest admissible one' },
   claim: 'E[mean_{j<k} (f(x_{j+1}) - f*)] <= D^2/(2*eta*n*k) + eta^2*L*n*sigma2/4 when k >= 1',
-  standing: 'mishchenko2020, Theorem 3',
+  provenance: { published: 'mishchenko2020, Theorem 3' },
   proofIdea:
     'An epoch sees each example once, so it is a long gradient step, with gradients taken a little off. By how much ' +
     'depends on partial sums of the gradients at the minimizer. Drawn without replacement, these have a variance of ' +

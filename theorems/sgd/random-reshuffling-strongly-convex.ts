@@ -24,7 +24,7 @@ export default theorem({
   where: ['0 < eta <= 1/L', 'start = (1 - eta*mu)^(n*k)*D^2', 'noise = eta^2*L*n*sigma2/(2*mu)'],
   symbols: { start: 'term of the initial point', noise: 'noise floor' },
   claim: 'E[distSquared] <= start + noise',
-  standing: 'mishchenko2020, Theorem 1 and Proposition 1',
+  provenance: { published: 'mishchenko2020, Theorem 1 and Proposition 1' },
   proofIdea:
     'Compare the run not with the minimizer, but with the path that the gradients at the minimizer would make in ' +
     'this order. That path returns after each epoch, and strays by the order $\\eta\\sqrt{n}\\,\\sigma$. Each step ' +

@@ -35,7 +35,7 @@ export default theorem({
     kappa: '$\\kappa$ scaled condition number',
   },
   claim: 'tr(S_k) <= (1 - 1/kappa^2)^k*|e|^2',
-  standing: 'strohmer2009, Theorem 2',
+  provenance: { published: 'strohmer2009, Theorem 2' },
   scale: '|e|^2',
   proofIdea:
     'By Pythagoras a projection removes the squared part of the error along its equation. Drawn by squared norm, ' +

@@ -23,7 +23,7 @@ export default theorem({
     short: {
       claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 when k >= 1 and eta*L <= 1',
       summary: 'for step sizes up to 1/L',
-      standing: 'derived: See the proof. The source has larger constants.',
+      provenance: { derived: 'See the proof. The source has larger constants.' },
       proof: {
         each: ['sigma2 > 0'],
         invariant: '|x - x*|^2 + 2*eta*sum_{j<k} (f(x_j) - f*) <= D^2 + k*eta^2*sigma2',

@@ -34,7 +34,7 @@ export default theorem({
   claims: {
     distance: {
       claim: 'E[distSquared] <= (1 - mu*A)^k*D^2 + noise/mu',
-      standing: 'loizou2021, Theorems 3.1 and 3.4',
+      provenance: { published: 'loizou2021, Theorems 3.1 and 3.4' },
       assumes: ['strongly-convex(mu)'],
       attainedAt: differentMinimizers,
       mutants: {
@@ -44,7 +44,7 @@ export default theorem({
     },
     average: {
       claim: 'E[avgGap] <= c/(2*c - 1)*(D^2/(A*k) + noise) when k >= 1 and c > 0.5',
-      standing: 'loizou2021, Theorems 3.1 and 3.4',
+      provenance: { published: 'loizou2021, Theorems 3.1 and 3.4' },
       summary: 'needs no strong convexity',
       mutants: { 'D^2/(8*A*k)': 'omits the noise floor, and replaces the factor c/(2c - 1) by 1/8' },
     },

@@ -20,7 +20,7 @@ export default theorem({
   claims: {
     gradients: {
       claim: 'E[meanGradSquared] <= 2*rho*L*Delta/k when k >= 1',
-      standing: 'vaswani2019, Theorems 3 and 4',
+      provenance: { published: 'vaswani2019, Theorems 3 and 4' },
       proof: {
         invariant: 'gap + eta/2*sum_{j<k} |∇f(x_j)|^2 <= Delta',
         step: { 'descent(x, x+)': '1', 'strong-growth': 'L*eta^2/2' },
@@ -32,7 +32,7 @@ export default theorem({
     values: {
       claim: 'E[gap] <= (1 - mu/(rho*L))^k*Delta',
       assumes: ['pl(mu)', 'minimizer'],
-      standing: 'vaswani2019, Theorems 3 and 4',
+      provenance: { published: 'vaswani2019, Theorems 3 and 4' },
       proof: {
         assuming: ['mu < L'],
         cases: [

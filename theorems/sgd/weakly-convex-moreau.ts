@@ -26,7 +26,7 @@ export default theorem({
   symbols: { V: 'gap of the Moreau envelope at the start' },
   where: { V: 'f(prox(f/(2*rho), x0)) + rho*|x0 - prox(f/(2*rho), x0)|^2 - f*' },
   claim: 'E[4*rho^2*mean_{j<k} |x_j - prox(f/(2*rho), x_j)|^2] <= 2*(V + rho*G^2*k*eta^2) / (k*eta) when k >= 1',
-  standing: 'davis2019, Theorem 3.1',
+  provenance: { published: 'davis2019, Theorem 3.1' },
   proofIdea:
     'Compare each step with the proximal point of the iterate. By weak convexity a subgradient points away from it, ' +
     'so a step comes closer. That lowers the Moreau envelope by a multiple of its squared gradient, up to the ' +

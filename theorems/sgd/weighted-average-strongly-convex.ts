@@ -30,7 +30,7 @@ export default theorem({
     },
     conclusion: { scale: 'k*(k + 1)/2', 'jensen(sum_{j<k} (j + 1)*x_j)': 'k*(k + 1)/2' },
   },
-  standing: 'lacoste2012',
+  provenance: { published: 'lacoste2012' },
 
   tightness: { 0.49: quadraticOnInterval(1, 1) },
   mutants: {

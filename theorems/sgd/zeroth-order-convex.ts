@@ -22,7 +22,7 @@ export default theorem({
   when: 'D > 0',
   symbols: { s: 'how far the second value is taken [X]', q: 'the same, in units of D' },
   claim: 'E[meanGap] <= 4*(d + 4)*L*D^2/k + 9*s^2*(d + 4)^2*L/25 when k >= 1',
-  standing: 'nesterov2017, Theorem 8',
+  provenance: { published: 'nesterov2017, Theorem 8' },
   proofIdea:
     'The difference quotient is an unbiased gradient of the smoothed loss. Its mean square is about $d + 4$ times ' +
     'the squared gradient, plus a term in $s^2$. So the proof for SGD goes through with steps that much shorter.',

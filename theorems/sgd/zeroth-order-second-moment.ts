@@ -29,8 +29,10 @@ export default theorem({
     j: 'uniform indices: an entry of u is nonzero only if its index is 1',
   },
   claim: 'E[|<g, u>*u|^2] = (d + kappa - 1)*|g|^2',
-  standing:
-    'derived: The square is the sum of g_i g_j u_i u_j u_l^2 over i, j and l. If i and j differ, one entry of u occurs exactly once, and the expectation is 0. For i = j it is kappa g_i^2 if l = i, and g_i^2 for each of the d - 1 other l.',
+  provenance: {
+    derived:
+      'The square is the sum of g_i g_j u_i u_j u_l^2 over i, j and l. If i and j differ, one entry of u occurs exactly once, and the expectation is 0. For i = j it is kappa g_i^2 if l = i, and g_i^2 for each of the d - 1 other l.',
+  },
   proofIdea:
     'The square is $\\sum_{i,j,l} g_i g_j u_i u_j u_l^2$, and only terms with $i = j$ have a mean. That of $l = i$ ' +
     'has the fourth moment $\\kappa$, and each of the other $d - 1$ adds 1.',

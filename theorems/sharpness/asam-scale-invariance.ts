@@ -42,7 +42,7 @@ export default theorem({
     S: 'adaptive sharpness',
   },
   claim: 'S(diag(c)*W, a/c) = S(W, a)',
-  standing: 'kwon2021',
+  provenance: { published: 'kwon2021' },
   scale: '1 + 2*L(W, a) + S(W, a)',
   proofIdea:
     'A move in proportion to a weight is rescaled with that weight. A ReLU lets the positive factor $c_i$ through, ' +

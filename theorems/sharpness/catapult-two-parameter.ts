@@ -23,12 +23,12 @@ export default theorem({
   claims: {
     sharpness: {
       claim: '|x+|^2 = |x|^2 + 2*eta*f(x)*(eta*|x|^2 - 4)',
-      standing: 'derived: Expand the squares of u (1 - eta v^2) and v (1 - eta u^2).',
+      provenance: { derived: 'Expand the squares of u (1 - eta v^2) and v (1 - eta u^2).' },
       mutants: { '|x|^2 + 2*eta*f(x)*(eta*|x|^2 - 2)': 'replaces the threshold 4 by the linear stability threshold 2' },
     },
     flatter: {
       claim: '|x+|^2 <= |x|^2',
-      standing: 'derived: By induction eta |x|^2 < 4, so the last term of the first claim is not positive.',
+      provenance: { derived: 'By induction eta |x|^2 < 4, so the last term of the first claim is not positive.' },
       attainedAt: on({ x0: [3, 0.1], eta: 0.38 }),
       without: {
         'eta*|x_0|^2 < 4': {
@@ -39,7 +39,7 @@ export default theorem({
     },
     total: {
       claim: 'sum_{j<k} f(x_j) <= |x0|^2/(2*eta*(4 - q))',
-      standing: 'derived: By the first two claims, each step decreases |x|^2 by at least 2 eta (4 - q) f(x).',
+      provenance: { derived: 'By the first two claims, each step decreases |x|^2 by at least 2 eta (4 - q) f(x).' },
       summary: 'so the loss goes to 0',
       tightness: { 0.8: on({ x0: [1, 1], eta: 0.05 }) },
       mutants: { '|x0|^2/(4*eta*(4 - q))': 'half the bound' },

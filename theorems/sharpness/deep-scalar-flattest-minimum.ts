@@ -44,7 +44,7 @@ export default theorem({
     sharpness: '$\\lambda_{\\max}$ largest curvature at the minimum',
   },
   claim: 'sharpness >= N*s^(2 - 2/N)',
-  standing: 'mulayoff2020, Theorem 1',
+  provenance: { published: 'mulayoff2020, Theorem 1' },
   proofIdea:
     'At a minimum the Hessian is $J^T J$, so the sharpness is at least the squared gradient of ' +
     '$u^T W_N \\cdots W_1 v$, for the first singular vectors $u$ and $v$. That is a sum of $N$ terms, one for each ' +

@@ -31,7 +31,7 @@ export default theorem({
     M: 'number of Langevin steps',
   },
   claim: 'P[|x+ - x| >= eta*gamma*alpha*eps*sqrt(tau)/2] >= 0.6',
-  standing: 'derived: docs/explanation/derivations.md#entropy-sgd',
+  provenance: { derived: 'docs/explanation/derivations.md#entropy-sgd' },
 
   proofIdea: 'The noise of the last Langevin step is normal, and independent of the rest of the step.',
   mutants: {

@@ -24,8 +24,10 @@ export default theorem({
   claims: {
     smooth: {
       claim: 'E[<∇f(x) - ∇f(y), x - y>] <= sqrt(2/pi)*G/s*r^2 when k == 1',
-      standing:
-        'derived: The second derivative of the smoothed function along a unit vector v is E[<∇f(x + s u), v> <u, v>]/s <= G E|<u, v>|/s. Integrate along the segment.',
+      provenance: {
+        derived:
+          'The second derivative of the smoothed function along a unit vector v is E[<∇f(x + s u), v> <u, v>]/s <= G E|<u, v>|/s. Integrate along the segment.',
+      },
       samplingBound: '-2*G*r <= <∇f(x) - ∇f(y), x - y> <= 2*G*r',
       mutants: {
         'G/(2*s)*r^2': { counterexample: absoluteValue(), reason: 'replaces the constant sqrt(2/pi) by 1/2' },
@@ -33,7 +35,7 @@ export default theorem({
     },
     value: {
       claim: 'E[|f(x) - f(x0)|] <= s*G*sqrt(d) when k == 1',
-      standing: 'nesterov2017, Theorem 1',
+      provenance: { published: 'nesterov2017, Theorem 1' },
       tightness: { 0.75: on(absoluteValue(), { s: '0.1*D' }) },
       mutants: { 's*G*sqrt(d)/2': { counterexample: on(absoluteValue(), { s: '0.1*D' }), reason: 'half the bound' } },
     },
@@ -41,7 +43,7 @@ export default theorem({
     convex: {
       claim: 'E[<∇f(x) - ∇f(y), x - y>] <= sqrt(2/pi)*G/s*r^2 when k == 1',
       assumes: ['convex'],
-      standing: 'derived: A special case of the first claim.',
+      provenance: { derived: 'A special case of the first claim.' },
       tightness: { 0.9: absoluteValue() },
     },
   },

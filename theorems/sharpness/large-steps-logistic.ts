@@ -35,8 +35,10 @@ export default theorem({
     a: 'steps times step size times squared margin',
   },
   claim: 'mean_{t=0}^{T-1} f(x_t) <= (2 + (log(a) + eta/2)^2)/(2*a) when a >= 1',
-  standing:
-    'derived: Let v and w point along u, with the norms log(a)/gamma and eta/(2 gamma). With s = mean_i 1/(1 + exp(<z_i, x>)) <= 1, we have |∇f(x)| <= s and <∇f(x), w> <= -eta s/2, so 2 <∇f(x), w> + eta |∇f(x)|^2 <= 0. By convexity, a step therefore decreases |x - v - w|^2 by at least 2 eta (f(x) - f(v)). Sum over T steps, and use f(v) <= 1/a.',
+  provenance: {
+    derived:
+      'Let v and w point along u, with the norms log(a)/gamma and eta/(2 gamma). With s = mean_i 1/(1 + exp(<z_i, x>)) <= 1, we have |∇f(x)| <= s and <∇f(x), w> <= -eta s/2, so 2 <∇f(x), w> + eta |∇f(x)|^2 <= 0. By convexity, a step therefore decreases |x - v - w|^2 by at least 2 eta (f(x) - f(v)). Sum over T steps, and use f(v) <= 1/a.',
+  },
   proofIdea:
     'Expand the squared distance to a point far out along the widest margin. One part of it has a small loss. The ' +
     'other part pays for the squared steps, as the gradient is at most the mean gradient norm of the examples.',

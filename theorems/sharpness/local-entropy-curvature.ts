@@ -74,15 +74,17 @@ export default theorem({
     valleys: {
       claim: 'bend <= L*gamma/(gamma + L)',
       summary: 'for a loss that is bounded below, with any scope',
-      standing:
-        'derived: The Hessian of F is gamma I - B gamma^2 C, where C is the covariance of the density proportional to exp(-B (f(y) + gamma/2 |y - x|^2)). By the Cramér-Rao inequality, C is at least I/(B (gamma + L)).',
+      provenance: {
+        derived:
+          'The Hessian of F is gamma I - B gamma^2 C, where C is the covariance of the density proportional to exp(-B (f(y) + gamma/2 |y - x|^2)). By the Cramér-Rao inequality, C is at least I/(B (gamma + L)).',
+      },
       attainedAt: [parabola(1), parabola(1, 1)],
       mutants: { 'L*gamma/(2*gamma + L)': 'replaces gamma by 2 gamma in the denominator' },
     },
     hilltops: {
       claim: '-bend <= L*gamma/(gamma - L) when gamma > L',
       summary: 'negative curvature can increase',
-      standing: 'derived: By the Brascamp-Lieb inequality, that covariance is at most I/(B (gamma - L)).',
+      provenance: { derived: 'By the Brascamp-Lieb inequality, that covariance is at most I/(B (gamma - L)).' },
       attainedAt: parabola(-1),
       mutants: {
         'L*gamma/(gamma + L)': 'claims that negative curvature shrinks like positive curvature',
@@ -92,16 +94,20 @@ export default theorem({
     below: {
       claim: 'entropy - envelope <= d/(2*B)*log(1 + M/gamma) when gamma > L',
       summary: 'local entropy is the Moreau envelope up to a term of order d/B',
-      standing:
-        'derived: Around its minimizer, f(y) + gamma/2 |y - x|^2 lies below a quadratic of curvature gamma + M. Integrate.',
+      provenance: {
+        derived:
+          'Around its minimizer, f(y) + gamma/2 |y - x|^2 lies below a quadratic of curvature gamma + M. Integrate.',
+      },
       scale: '1/B',
       attainedAt: tilted(1),
       mutants: { '1/(2*B)*log(1 + M/gamma)': { counterexample: bowl(), reason: 'omits the dimension' } },
     },
     above: {
       claim: 'entropy - envelope >= d/(2*B)*log(1 + mu/gamma) when gamma > L',
-      standing:
-        'derived: Around its minimizer, f(y) + gamma/2 |y - x|^2 lies above a quadratic of curvature gamma + mu. Integrate.',
+      provenance: {
+        derived:
+          'Around its minimizer, f(y) + gamma/2 |y - x|^2 lies above a quadratic of curvature gamma + mu. Integrate.',
+      },
       scale: '1/B',
       attainedAt: tilted(1),
       mutants: { '0': { counterexample: tilted(-1), reason: 'the bound for a convex loss' } },

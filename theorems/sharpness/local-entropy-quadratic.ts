@@ -56,8 +56,10 @@ export default theorem({
     volume: '$V$ how narrow the valley is: the logarithm of the determinant of I + H/gamma',
   },
   claim: 'entropy = gamma/2*bowl + volume/(2*B)',
-  standing:
-    'derived: Complete the square in the Gaussian integral. The minimum of the exponent gives the first term, and the normalization the second.',
+  provenance: {
+    derived:
+      'Complete the square in the Gaussian integral. The minimum of the exponent gives the first term, and the normalization the second.',
+  },
   scale: '1/B',
   tolerance: 1e-9,
   proofIdea:

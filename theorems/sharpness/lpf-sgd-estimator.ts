@@ -24,8 +24,10 @@ export default theorem({
     blur: 'smoothing bias',
   },
   claim: 'E[meanGap] <= (D^2/(2*eta) + Delta)/k + noise + blur when k >= 1',
-  standing:
-    'derived: The method is SGD on the smoothed loss F, which is convex and L-smooth, with variance at most L^2 s^2 d/M. The standard bound for eta <= 1/L gives a mean of F(x_j) - F(x*) over j = 1, ..., k of at most D^2/(2 eta k) plus eta times that variance. Finally f <= F <= f + L s^2 d/2, and x_0 adds Delta/k.',
+  provenance: {
+    derived:
+      'The method is SGD on the smoothed loss F, which is convex and L-smooth, with variance at most L^2 s^2 d/M. The standard bound for eta <= 1/L gives a mean of F(x_j) - F(x*) over j = 1, ..., k of at most D^2/(2 eta k) plus eta times that variance. Finally f <= F <= f + L s^2 d/2, and x_0 adds Delta/k.',
+  },
   proofIdea:
     'The blurred loss is convex and $L$-smooth, and at most $Ls^2d/2$ above the loss. A step is one of SGD on it. ' +
     'Each of its $M$ gradients is within $L$ times the length of its noise of the true one, which bounds their ' +

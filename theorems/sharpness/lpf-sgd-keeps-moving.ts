@@ -17,7 +17,7 @@ export default theorem({
   where: ['eta > 0', 's > 0', 'M ∈ ℕ'],
   symbols: { s: 'width of the filter [X]', M: 'number of gradients per iteration' },
   claim: 'P[|x+ - x| >= eta*mu*s/(2*M)] >= 0.6 when sigma2 == 0',
-  standing: 'derived: docs/explanation/derivations.md#gradients-at-nearby-points',
+  provenance: { derived: 'docs/explanation/derivations.md#gradients-at-nearby-points' },
 
   proofIdea: 'A strongly monotone gradient spreads the perturbations, so only few of them give a short step.',
   mutants: { '2*eta*mu*s/M': { counterexample: atMinimizer, reason: 'claims four times the length' } },

@@ -47,8 +47,9 @@ export default theorem({
     rise: '$\\mathbb{E}[f(\\theta + \\xi) - f(\\theta)]$ how much higher the loss is in the mean [F]',
   },
   claim: 'abs(rise - s^2/2*trace) <= M*s^3*d*sqrt(d + 2)/6',
-  standing:
-    'derived: The Taylor remainder is at most M s^3 |u|^3/6, and E|u|^3 <= sqrt(E|u|^2 E|u|^4) = d sqrt(d + 2).',
+  provenance: {
+    derived: 'The Taylor remainder is at most M s^3 |u|^3/6, and E|u|^3 <= sqrt(E|u|^2 E|u|^4) = d sqrt(d + 2).',
+  },
   proofIdea:
     'Expand to second order. The linear term has mean 0, and of the quadratic one only the diagonal has a mean. The ' +
     'rest is at most $M\\|\\xi\\|^3/6$, whose mean Cauchy-Schwarz bounds by the second and fourth moments.',

@@ -33,15 +33,17 @@ export default theorem({
   claims: {
     sharpness: {
       claim: 'lambdaMax(∇²L(v/a)) >= a^2*|h(W)|_F^2/(n*m)',
-      standing:
-        'derived: The Hessian is a^2/n times the Gram matrix of the m columns of h(W). Its largest eigenvalue is at least its trace divided by m.',
+      provenance: {
+        derived:
+          'The Hessian is a^2/n times the Gram matrix of the m columns of h(W). Its largest eigenvalue is at least its trace divided by m.',
+      },
       attainedAt: oneUnit(),
       mutants: { 'a^3*|h(W)|_F^2/(n*m)': 'claims that the curvature grows like a^3' },
     },
     function: {
       claim: 'h(a*W)*(v/a) = h(W)*v',
       summary: 'the predictions on any inputs are unchanged',
-      standing: 'dinh2017',
+      provenance: { published: 'dinh2017' },
       scale: '|X|_F*|W|_F*|v|',
       without: {
         'ReLU units': { where: { 'h(U)': "tanh(X*U')" }, counterexample: oneUnit(), reason: 'tanh is not homogeneous' },

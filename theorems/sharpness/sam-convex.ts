@@ -14,8 +14,10 @@ export default theorem({
   where: ['0 < eta <= 1/L', 'rho > 0'],
   symbols: { rho: 'radius of the perturbation [X]' },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/2 when k >= 1',
-  standing:
-    'derived: Apply docs/explanation/derivations.md#gradients-at-nearby-points with r = rho. The perturbed point y depends on the noise xi, which adds 2 E<∇f(y) - ∇f(x), xi> <= 2 L rho sigma to the second moment of the direction.',
+  provenance: {
+    derived:
+      'Apply docs/explanation/derivations.md#gradients-at-nearby-points with r = rho. The perturbed point y depends on the noise xi, which adds 2 E<∇f(y) - ∇f(x), xi> <= 2 L rho sigma to the second moment of the direction.',
+  },
 
   proofIdea:
     'A gradient at distance $\\rho$ satisfies the inequality of convexity at the iterate up to $L\\rho^2/2$. The ' +

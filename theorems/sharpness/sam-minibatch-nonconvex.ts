@@ -16,8 +16,10 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[mean_{t<T} |∇f(x_t)|^2] <= 4*L*Delta/sqrt(T) + 8*sigma2/(b*sqrt(T))',
-      standing: 'andriushchenko2022, Theorem 2',
-      seen: 'only the theorem and its assumptions, as reproduced in the first author’s slides',
+      provenance: {
+        published: 'andriushchenko2022, Theorem 2',
+        versionRead: 'only the theorem and its assumptions, as reproduced in the first author’s slides',
+      },
       tightness: { 0.49: on(parabolas(1, 0), { b: 1, T: 1 }) },
       mutants: {
         '4*L*Delta/sqrt(T)': { counterexample: on(parabolas(0.01, 1), { b: 2, T: 3 }), reason: 'omits the noise term' },

@@ -17,8 +17,10 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[gap] <= 3*L^2*Delta/(mu*k)^2 + 22*L*sigma2/(mu^2*b*k) when k >= 1',
-      standing: 'andriushchenko2022, Theorem 2',
-      seen: 'only the theorem and its assumptions, as reproduced in the first author’s slides',
+      provenance: {
+        published: 'andriushchenko2022, Theorem 2',
+        versionRead: 'only the theorem and its assumptions, as reproduced in the first author’s slides',
+      },
       mutants: {
         '3*L^2*Delta/(mu*k)^2': {
           counterexample: on(parabolas(0.01, 1), { b: 2, T: 3 }),

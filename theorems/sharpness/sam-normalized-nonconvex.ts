@@ -16,7 +16,7 @@ export default theorem({
   where: ['0 < eta <= 1/L', 'rho >= 0', 'start = 2*Delta/(eta*k)', 'floor = L^2*rho^2'],
   symbols: { rho: 'radius of the perturbation [X]' },
   claim: 'meanGradSquared <= start + floor when k >= 1',
-  standing: 'si2023, for eta = 1/L',
+  provenance: { published: 'si2023, for eta = 1/L' },
 
   testRanges: { T: '1..50', rho: '[0, 5*sqrt(Delta/L)]' },
   proof: {

@@ -26,8 +26,10 @@ export default theorem({
     noise: 'noise term',
   },
   claim: 'E[meanGradSquared] <= start + radius + noise when k >= 1',
-  standing:
-    'derived: The direction is ∇f(x) + b + xi, where xi is the noise and |b| <= L rho. Its second moment is at most E|∇f(x) + b|^2 + L^2 rho^2 + 2 sigma^2. The descent lemma then gives E f(x+) <= f(x) - eta/2 (|∇f(x)|^2 - L^2 rho^2) + eta^2 L (sigma^2 + L^2 rho^2/2). Sum over the iterations.',
+  provenance: {
+    derived:
+      'The direction is ∇f(x) + b + xi, where xi is the noise and |b| <= L rho. Its second moment is at most E|∇f(x) + b|^2 + L^2 rho^2 + 2 sigma^2. The descent lemma then gives E f(x+) <= f(x) - eta/2 (|∇f(x)|^2 - L^2 rho^2) + eta^2 L (sigma^2 + L^2 rho^2/2). Sum over the iterations.',
+  },
 
   proofIdea:
     'The gradient at the perturbed point is within $L\\rho$ of the stochastic gradient at the iterate. In the ' +

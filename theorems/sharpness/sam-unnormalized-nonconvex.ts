@@ -15,8 +15,10 @@ export default theorem({
   where: ['0 < eta <= 1/L', '0 <= rho < 1/L'],
   symbols: { rho: 'size of the ascent step [X^2/F]' },
   claim: 'meanGradSquared <= 2*Delta/(eta*k*(1 - rho^2*L^2)) when k >= 1',
-  standing:
-    'derived: The direction is within L rho |∇f(x)| of the gradient, so a step gains at least eta (1 - L^2 rho^2) |∇f(x)|^2/2. Sum over the iterations.',
+  provenance: {
+    derived:
+      'The direction is within L rho |∇f(x)| of the gradient, so a step gains at least eta (1 - L^2 rho^2) |∇f(x)|^2/2. Sum over the iterations.',
+  },
 
   testRanges: { T: '1..50', rho: '[0, 0.95/L]' },
   proof: {

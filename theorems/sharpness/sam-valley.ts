@@ -14,8 +14,10 @@ export default theorem({
   parameters: { eta: '(0, inf)', rho: '(0, 2]', x0: '(-inf, inf)^2' },
   symbols: { rho: 'radius of the perturbation' },
   claim: 'exp(x[1]) <= 1/(exp(-x0[1]) + eta*rho^2*k/2) when abs(x[2]) > 0',
-  standing:
-    'derived: Let x = (u, v) and h = exp(u). The gradient at (u + a, v + b) gives h+ = h exp(-h X) with X = eta exp(a) (v + b)^2/2, so 1/h+ >= 1/h + X. SAM has a >= 0 and |v + b| = |v| + rho/sqrt(1 + v^2/4) >= rho.',
+  provenance: {
+    derived:
+      'Let x = (u, v) and h = exp(u). The gradient at (u + a, v + b) gives h+ = h exp(-h X) with X = eta exp(a) (v + b)^2/2, so 1/h+ >= 1/h + X. SAM has a >= 0 and |v + b| = |v| + rho/sqrt(1 + v^2/4) >= rho.',
+  },
   proofIdea:
     'SAM takes its gradient at least $\\rho$ away from the line of minima. There it has a component along that ' +
     'line, which lowers the sharpness.',

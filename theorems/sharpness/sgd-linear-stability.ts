@@ -53,7 +53,7 @@ export default theorem({
   claims: {
     stays: {
       claim: 'E[|x_k|^2] <= lambdaMax(M)^k*|s|^2',
-      standing: 'wu2018selects, Theorem 1',
+      provenance: { published: 'wu2018selects, Theorem 1' },
       attainedAt: [oneCurvedComponent(1), on(oneCurvedComponent(2), { k: 2 })],
       mutants: {
         '|I - eta*A|_2^(2*k)*|s|^2': 'uses the growth factor of gradient descent, without the sampling variance',
@@ -68,7 +68,7 @@ export default theorem({
     },
     leaves: {
       claim: 'E[|x_k|^2] >= lambdaMin(M)^k*|s|^2',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       summary: 'and if M > I it leaves in the mean square, from every start but 0',
       scale: '|s|^2',
       attainedAt: oneCurvedComponent(1),

@@ -14,8 +14,10 @@ export default theorem({
   parameters: { eta: '(0, 1]', s: '(0, 0.5]', x0: '(-inf, inf)^2' },
   symbols: { s: 'standard deviation of the perturbation of a coordinate' },
   claim: 'E[exp(x[1])] <= 1/(exp(-x0[1]) + (1 - 2.5*eta*s^2)*eta*s^2*k/2) when x0[1] <= 0',
-  standing:
-    'derived: The argument of sharpness/lpf-sgd-valley applies, because uniform noise is symmetric and unimodal, and its even moments are at most those of normal noise.',
+  provenance: {
+    derived:
+      'The argument of sharpness/lpf-sgd-valley applies, because uniform noise is symmetric and unimodal, and its even moments are at most those of normal noise.',
+  },
   proofIdea:
     'The noise keeps the gradient off the line of minima. There it has a component along that line, which lowers ' +
     'the sharpness.',

@@ -22,8 +22,10 @@ export default theorem({
     V: 'largest variance of one snapshot [X^2]',
   },
   claim: 'E[|mean_{j<k} x_{j+1} - x*|^2] <= (1 - r^k)^2*((r/(1 - r)*D/k)^2 + (1 + r)/(1 - r)*V/k) when k >= 1',
-  standing:
-    'derived: The error is linear in the initial error and the noise. Between snapshots it contracts by r and receives uncorrelated noise of variance at most (1 - r^2) V. In the average, the initial error has a weight of at most r (1 - r^k)/((1 - r) k), and each noise term one of at most (1 - r^k)/((1 - r) k).',
+  provenance: {
+    derived:
+      'The error is linear in the initial error and the noise. Between snapshots it contracts by r and receives uncorrelated noise of variance at most (1 - r^2) V. In the average, the initial error has a weight of at most r (1 - r^k)/((1 - r) k), and each noise term one of at most (1 - r^k)/((1 - r) k).',
+  },
   proofIdea:
     'On a quadratic the error is linear in the initial point and in the noise of each step, and these parts are ' +
     'uncorrelated. Their weights are sums of powers of $I - \\eta H$, which are largest along the flattest ' +

@@ -19,8 +19,10 @@ export default theorem({
   testRanges: { T: '1..200', eta: '[0.1, 20]' },
   when: 'eta*|x0|^2 <= 3',
   claim: 'eta*|x|^2 <= 1 + (|x0|^2/(2*x0_1*x0_2))^(1/k) when k >= 1',
-  standing:
-    'derived: Let S = eta |x|^2 and p = eta x_1 x_2. A step gives S+ = S - p^2 (4 - S) and p+ = -p (S - p^2 - 1). As S <= 3, S+ <= S - p^2. So S does not increase, and if S_k > 1, each of the first k steps multiplies |p| by at least S_k - 1. But |p_k| <= S_k/2 <= S_0/2, so (S_k - 1)^k <= S_0/(2 p_0).',
+  provenance: {
+    derived:
+      'Let S = eta |x|^2 and p = eta x_1 x_2. A step gives S+ = S - p^2 (4 - S) and p+ = -p (S - p^2 - 1). As S <= 3, S+ <= S - p^2. So S does not increase, and if S_k > 1, each of the first k steps multiplies |p| by at least S_k - 1. But |p_k| <= S_k/2 <= S_0/2, so (S_k - 1)^k <= S_0/(2 p_0).',
+  },
   proofIdea:
     'With $S = u^2 + v^2$, a step lowers $S$ by $\\eta u^2v^2(4 - \\eta S)$, and multiplies $uv$ by ' +
     '$1 - \\eta S + \\eta^2u^2v^2$. While $\\eta S \\le 3$ that factor is at least $\\eta S_k - 1$ in size, for the ' +

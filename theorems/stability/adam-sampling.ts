@@ -28,16 +28,17 @@ export default theorem({
   claims: {
     uniform: {
       claim: 'E[min(B, stability)] <= 2*B*k/n',
-      standing: 'lei2023, Corollary 17',
-      seen: 'COLT 2023',
+      provenance: { published: 'lei2023, Corollary 17', versionRead: 'COLT 2023' },
       tightness: { 0.49: opposedLosses },
       mutants: { '2*B*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
     },
     gap: {
       claim: 'E[genGap] <= alpha*G^2/eps*k*(k + 1)/n',
       summary: 'the expected generalization gap on unbounded losses',
-      standing:
-        'derived: The corrected first moment is an average of gradients, so a step has a length of at most alpha G/eps. Step t differs between the two runs only if the replaced example was among the first t draws, which has probability at most t/n. Sum over t <= k, and multiply by G.',
+      provenance: {
+        derived:
+          'The corrected first moment is an average of gradients, so a step has a length of at most alpha G/eps. Step t differs between the two runs only if the replaced example was among the first t draws, which has probability at most t/n. Sum over t <= k, and multiply by G.',
+      },
       mutants: {
         'alpha*G^2/eps*k*(k + 1)/n^2': {
           counterexample: on(opposedLosses, { n: 8 }),

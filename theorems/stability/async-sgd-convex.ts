@@ -15,8 +15,7 @@ export default theorem({
   symbols: { tau: '$\\tau$ delay in iterations', r: 'diameter of the feasible ball [X]' },
   claim:
     'E[onAverageStability^2] <= 16*exp(1)*L*(1 + k/n)/n*(eta*D^2 + (4*L*r^2 + 2*S)*k*eta^2) + 2*exp(1)*L^2*r^2*k*tau*eta^2',
-  standing: 'deng2024, Theorem 1',
-  seen: 'NeurIPS 2024',
+  provenance: { published: 'deng2024, Theorem 1', versionRead: 'NeurIPS 2024' },
 
   proofIdea:
     'A step on a common example is nonexpansive up to an error from the delay, which the diameter limits. Smoothness ' +

@@ -26,8 +26,10 @@ export default theorem({
   claims: {
     average: {
       claim: 'E[argStability] <= 2*G*eta*k/(n*m)',
-      standing:
-        'derived: Gradient steps on common examples are nonexpansive, and a doubly stochastic matrix does not increase the sum of the distances of the nodes. In each iteration the replaced example is drawn with probability 1/m, and then adds at most 2 eta G to that sum.',
+      provenance: {
+        derived:
+          'Gradient steps on common examples are nonexpansive, and a doubly stochastic matrix does not increase the sum of the distances of the nodes. In each iteration the replaced example is drawn with probability 1/m, and then adds at most 2 eta G to that sum.',
+      },
       attainedAt: [opposedLosses(1, 0.5), opposedLosses(2, 0.1)],
       mutants: {
         'G*eta*k/(n*m)': 'half the bound',
@@ -36,8 +38,10 @@ export default theorem({
     gap: {
       claim: 'E[genGap] <= 2*G^2*eta*k/(n*m)',
       summary: 'the bound of the source on the expected generalization gap, here for the averaged weights',
-      standing:
-        'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
+      provenance: {
+        derived:
+          'The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
+      },
       tightness: { 0.49: opposedLosses(2, 0.5) },
       mutants: { '2*G^2*eta*k/(n*m)^2': 'multiplies the bound by 1/(n m)' },
     },

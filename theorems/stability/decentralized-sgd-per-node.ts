@@ -16,8 +16,7 @@ export default theorem({
   claims: {
     gap: {
       claim: 'E[genGap] <= 2*eta*G^2*k/(n*m)',
-      standing: 'richards2020, Lemma 13',
-      seen: 'JMLR 21',
+      provenance: { published: 'richards2020, Lemma 13', versionRead: 'JMLR 21' },
       tightness: { 0.49: opposedLosses(2) },
       mutants: {
         '2*eta*G^2*k/(n*m^2)': 'claims a gap of order 1/m^2 instead of 1/m',
@@ -28,7 +27,7 @@ export default theorem({
     node: {
       claim: 'E[argStability] <= 2*G*eta*k/m',
       summary: 'a node is at least as stable as without communication',
-      standing: 'derived: In stability/decentralized-sgd-influence, each entry of a power of W is at most 1.',
+      provenance: { derived: 'In stability/decentralized-sgd-influence, each entry of a power of W is at most 1.' },
       mutants: { '4/3*G*eta*k/m': 'claims two thirds of the bound on the distance' },
     },
   },

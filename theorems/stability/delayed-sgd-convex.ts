@@ -24,7 +24,7 @@ export default theorem({
   claims: {
     gap: {
       claim: 'E[genGap] <= 2*G^2*eta*(k/n + sqrt((1 + 2*tau)*k/n))*min(1, sqrt(k/n))',
-      standing: 'derived: The losses are G-Lipschitz, so G times the second claim bounds the expected gap.',
+      provenance: { derived: 'The losses are G-Lipschitz, so G times the second claim bounds the expected gap.' },
       mutants: {
         '2*G^2*eta*(k/n + sqrt((1 + 2*tau)*k/n))/n^2': {
           counterexample: opposedLosses,
@@ -34,15 +34,16 @@ export default theorem({
     },
     distance: {
       claim: 'E[argStability] <= 2*G*eta*(k/n + sqrt((1 + 2*tau)*k/n))*min(1, sqrt(k/n))',
-      standing: 'derived: docs/explanation/derivations.md#stability-of-saga-and-of-delayed-sgd',
+      provenance: { derived: 'docs/explanation/derivations.md#stability-of-saga-and-of-delayed-sgd' },
       tightness: { 0.44: lessThanAnEpoch },
       mutants: { 'G*eta*k/n': { counterexample: opposedLosses, reason: 'claims half the bound of SGD' } },
     },
     linear: {
       claim: 'E[genGap] <= (1 + sqrt(1 + 2*tau))*2*G^2*eta*k/n',
       summary: 'the bound of SGD times a factor for the delay',
-      standing:
-        'derived: In the first claim, bound the minimum by 1 for the first term, and by sqrt(k/n) for the second.',
+      provenance: {
+        derived: 'In the first claim, bound the minimum by 1 for the first term, and by sqrt(k/n) for the second.',
+      },
       mutants: {
         '(1 + sqrt(1 + 2*tau))*2*G^2*eta*k/n^2': { counterexample: lessThanAnEpoch, reason: 'claims the order 1/n^2' },
       },

@@ -35,12 +35,12 @@ export default theorem({
   claims: {
     gap: {
       claim: 'E[genGap] <= 2*G^2*eta*K/n',
-      standing: 'derived: The losses are G-Lipschitz, so G times the second claim bounds the expected gap.',
+      provenance: { derived: 'The losses are G-Lipschitz, so G times the second claim bounds the expected gap.' },
       mutants: { '2*G^2*eta*K/n^3': { counterexample: opposedLosses, reason: 'divides the bound by n^2' } },
     },
     distance: {
       claim: 'E[argStability] <= 2*G*eta*K/n',
-      standing: 'derived: docs/explanation/derivations.md#stability-of-elastic-averaging',
+      provenance: { derived: 'docs/explanation/derivations.md#stability-of-elastic-averaging' },
       attainedAt: opposedLosses,
       mutants: {
         '2*G*eta*K/(p*n)': { counterexample: opposedLosses, reason: 'assumes that more workers improve the stability' },

@@ -33,7 +33,7 @@ export default theorem({
   claims: {
     smooth: {
       claim: 'apart <= (1 + eta*L)^k*apart0',
-      standing: 'hardt2016, Lemma 3.7',
+      provenance: { published: 'hardt2016, Lemma 3.7' },
       proof: {
         invariant: 'apart^2 <= (1 + h)^(2*k)*apart0^2',
         step: { invariant: '(1 + h)^2', 'smooth(query(k, 1), query(k, 2))': 'eta^2 + eta/L' },
@@ -58,7 +58,7 @@ export default theorem({
       claim: 'apart <= apart0 when h <= 2',
       assumes: ['convex'],
       summary: 'nonexpansive on convex functions',
-      standing: 'hardt2016, Lemma 3.7',
+      provenance: { published: 'hardt2016, Lemma 3.7' },
       proof: {
         invariant: 'apart^2 <= apart0^2',
         step: {

@@ -27,8 +27,10 @@ export default theorem({
   when: 'n >= 2',
   symbols: { zeta2: '$\\zeta^2$ variance of the gradients of the examples [F^2/X^2]' },
   claim: '|x - y| <= sqrt(2*n*zeta2)/(L*(n - 1))*((1 + eta*L)^k - 1)',
-  standing:
-    'derived: The gradients of two examples differ by at most sqrt(2 n) zeta. So each step multiplies the distance by at most 1 + eta L and adds eta sqrt(2 n) zeta/(n - 1).',
+  provenance: {
+    derived:
+      'The gradients of two examples differ by at most sqrt(2 n) zeta. So each step multiplies the distance by at most 1 + eta L and adds eta sqrt(2 n) zeta/(n - 1).',
+  },
   proofIdea:
     'Each step stretches the distance by at most $1 + \\eta L$. The gradients of two examples differ by at most ' +
     '$\\sqrt{2n}\\,\\zeta$, which adds $\\eta/(n - 1)$ times that. That is a geometric series.',

@@ -41,7 +41,7 @@ export default theorem({
   claims: {
     below: {
       claim: '|w_T - v_T| >= (1 - 1/n)*eta*sqrt(T - 1)',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       tightness: { 0.7: largeSample },
       mutants: {
         '(1 - 1/n)*eta*sqrt(2*T)': {
@@ -62,7 +62,7 @@ export default theorem({
     },
     above: {
       claim: '|w_T - v_T| <= 2*eta*sqrt(T) + 4*eta*T/n',
-      standing: 'bassily2020',
+      provenance: { published: 'bassily2020' },
       summary: 'which meets the general upper bound, up to a factor',
       tightness: { 0.68: largeSample },
       mutants: {

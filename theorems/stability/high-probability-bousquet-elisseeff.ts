@@ -36,7 +36,7 @@ export default theorem({
     beta: '$\\beta$ most that one example left out changes a loss',
   },
   claim: 'P[G <= 2*beta + (4*n*beta + 1)*sqrt(log(1/delta)/(2*n))] >= 1 - delta',
-  standing: 'bousquet2002, Theorem 12',
+  provenance: { published: 'bousquet2002, Theorem 12' },
   proofIdea:
     'Stability bounds the mean of the gap by $2\\beta$. One example changes the gap by at most $4\\beta + 1/n$, so ' +
     'McDiarmid’s inequality keeps it near its mean.',

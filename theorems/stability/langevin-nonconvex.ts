@@ -25,8 +25,7 @@ export default theorem({
   where: ['beta > 0', '0 < eta <= log(2)/(4*beta*G^2)'],
   symbols: { beta: '$\\beta$ inverse temperature [1/F]' },
   claim: 'E[genGap] <= 4*G*C/n*sqrt(beta*eta*k)',
-  standing: 'mou2018, Theorem 1',
-  seen: 'COLT 2018',
+  provenance: { published: 'mou2018, Theorem 1', versionRead: 'COLT 2018' },
 
   proofIdea:
     'The thermal noise makes the laws of two runs overlap. Each step adds $O(\\beta\\eta G^2/n^2)$ to their squared ' +

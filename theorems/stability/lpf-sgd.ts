@@ -29,8 +29,10 @@ export default theorem({
     stable: {
       claim: 'E[change] <= (1 + 1/(beta*c))/(n - 1)*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))',
       samplingBound: '0 <= change <= ∞',
-      standing: 'bisla2022, proof of Theorem 3',
-      seen: 'only the supplement of a 2021 submission, whose numbers these are',
+      provenance: {
+        published: 'bisla2022, proof of Theorem 3',
+        versionRead: 'only the supplement of a 2021 submission, whose numbers these are',
+      },
       tightness: { 0.5: oneInfluentialExample() },
       mutants: {
         '(1 + 1/(beta*c))/(n - 1)^2*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))': {
@@ -42,8 +44,10 @@ export default theorem({
     smooth: {
       claim: 'curvature <= beta',
       summary: 'the curvature of the smoothed loss',
-      standing: 'bisla2022, Theorem 1',
-      seen: 'only the supplement of a 2021 submission, whose numbers these are',
+      provenance: {
+        published: 'bisla2022, Theorem 1',
+        versionRead: 'only the supplement of a 2021 submission, whose numbers these are',
+      },
       tightness: { 0.79: atKink() },
       mutants: { '3/4*beta': 'claims the smoothness constant 3/4*beta' },
     },
@@ -51,8 +55,10 @@ export default theorem({
       claim: 'E[change] <= (1 + 1/(b*c))/(n - 1)*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))',
       samplingBound: '0 <= change <= ∞',
       summary: 'a smaller power of T, from the tight smoothness constant',
-      standing:
-        'derived: The smoothed loss has values in [0, 1], is 1-Lipschitz, and is b-smooth by the last claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
+      provenance: {
+        derived:
+          'The smoothed loss has values in [0, 1], is 1-Lipschitz, and is b-smooth by the last claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
+      },
       tightness: { 0.5: oneInfluentialExample() },
       mutants: {
         '(1 + 1/(b*c))/(n - 1)^2*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))': {
@@ -64,7 +70,7 @@ export default theorem({
     'tight smoothness': {
       claim: 'curvature <= sqrt(2/pi)/s',
       summary: 'the tight bound on the curvature',
-      standing: 'derived: The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).',
+      provenance: { derived: 'The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).' },
       attainedAt: atKink(),
       mutants: {
         '1/(sqrt(2*pi)*s)': 'claims the curvature of a smoothed ReLU, which is half that of a smoothed absolute value',

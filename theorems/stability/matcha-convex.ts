@@ -20,16 +20,20 @@ export default theorem({
   claims: {
     distance: {
       claim: 'E[argStability] <= 2*G*eta*k/(n*m)',
-      standing:
-        'derived: The matchings are independent of the data, so give both runs the same ones. Each mixing matrix is nonnegative and doubly stochastic, so it does not increase the sum of the distances of the nodes. Neither does a gradient step on a common example. In each iteration the replaced example is drawn with probability 1/m, and then adds at most 2 eta G to that sum.',
+      provenance: {
+        derived:
+          'The matchings are independent of the data, so give both runs the same ones. Each mixing matrix is nonnegative and doubly stochastic, so it does not increase the sum of the distances of the nodes. Neither does a gradient step on a common example. In each iteration the replaced example is drawn with probability 1/m, and then adds at most 2 eta G to that sum.',
+      },
       attainedAt: opposedLosses(),
       mutants: { '2*G*eta*k/(H*n*m)': 'assumes that rarer communication improves the stability' },
     },
     gap: {
       claim: 'E[genGap] <= 2*G^2*eta*k/(n*m)',
       summary: 'the expected generalization gap of the averaged weights',
-      standing:
-        'derived: The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
+      provenance: {
+        derived:
+          'The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
+      },
       tightness: { 0.49: opposedLosses() },
       mutants: { '2*G^2*eta*k/(n^2*m)': 'claims a gap of order 1/n^2 instead of 1/n' },
     },

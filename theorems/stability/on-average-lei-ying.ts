@@ -51,7 +51,7 @@ export default theorem({
     gamma: '$\\gamma$ any positive number',
   },
   claim: 'E[l(A(Z), Y) - R] <= L/gamma*E[R] + (L + gamma)/2*E[mean_i |A(S_i) - A(Z)|^2]',
-  standing: 'lei2020, Theorem 2',
+  provenance: { published: 'lei2020, Theorem 2' },
   scale: 'L/1000',
   proofIdea:
     'The gap is the mean rise of an example’s loss when it is replaced. Smoothness bounds that by the gradient ' +

@@ -20,8 +20,10 @@ export default theorem({
   parameters: { n: '1..inf', h: '(0, 2]', eta: 'h/L' },
   testRanges: { n: '{1, 2, 5, 10, 100}', h: '[0.01, 2]' },
   claim: 'E[excessRisk] <= D^2/(2*eta*k) + eta*G^2/2 + eta*G^2*(k - 1)/n when k >= 1',
-  standing:
-    'derived: Expanding |x+ - x*|^2 and using convexity, the empirical risk of the average exceeds that of x* by at most D^2/(2 eta T) + eta G^2/2 in expectation. The empirical risk of x* has the mean f*. Now replace one example. Steps on the others are nonexpansive for eta <= 2/L, and a step on that example, of probability 1/n, adds at most 2 eta G to the distance of the runs. So the expected distance is at most 2 eta G t/n at x_t, and eta G (T - 1)/n for the averages over t < T. By exchanging the two examples, the expected generalization gap is at most G times this.',
+  provenance: {
+    derived:
+      'Expanding |x+ - x*|^2 and using convexity, the empirical risk of the average exceeds that of x* by at most D^2/(2 eta T) + eta G^2/2 in expectation. The empirical risk of x* has the mean f*. Now replace one example. Steps on the others are nonexpansive for eta <= 2/L, and a step on that example, of probability 1/n, adds at most 2 eta G to the distance of the runs. So the expected distance is at most 2 eta G t/n at x_t, and eta G (T - 1)/n for the averages over t < T. By exchanging the two examples, the expected generalization gap is at most G times this.',
+  },
   proofIdea:
     'The excess risk is at most the error on the sample plus the generalization gap. The usual bound for SGD gives ' +
     'the first. Stability gives the second, which grows with the sum of the steps.',

@@ -35,7 +35,7 @@ export default theorem({
   claims: {
     noise: {
       claim: 'Phi(1/s - t) - exp(eps)*Phi(-t) <= delta',
-      standing: 'dwork2014, Theorem A.1',
+      provenance: { published: 'dwork2014, Theorem A.1' },
       tightness: { 0.2: largeDelta },
       mutants: { 'delta/10': { counterexample: largeDelta, reason: 'claims the failure probability delta/10' } },
       without: {
@@ -52,7 +52,7 @@ export default theorem({
     },
     batch: {
       claim: 'q*Phi(1/s - t) + (1 - q)*Phi(-t) - (1 + q*(exp(eps) - 1))*Phi(-t) <= q*delta',
-      standing: 'balle2018sampling',
+      provenance: { published: 'balle2018sampling' },
       summary: 'if each example is drawn with probability q, as in DP-SGD, delta and exp(eps) - 1 shrink by q',
       tightness: { 0.2: largeDelta },
       mutants: { 'q^2*delta': { counterexample: largeDelta, reason: 'squares the sampling probability q' } },

@@ -32,7 +32,7 @@ export default theorem({
     c: 'any table',
   },
   claim: 'E[l(Z, Y) - mean_i l(Z, Z_i)] = E[mean_i (l(S_i, Z_i) - l(Z, Z_i))]',
-  standing: 'bousquet2002',
+  provenance: { published: 'bousquet2002' },
   scale: '1',
   proofIdea:
     'Swapping an example with a fresh one does not change their joint distribution. So the risk of the model is the ' +

@@ -16,14 +16,14 @@ export default theorem({
   claims: {
     gap: {
       claim: 'E[genGap] <= G^2*eta*(2*k/n + sqrt(8 + 16*k/n))',
-      standing: 'derived: The losses are G-Lipschitz, so G times the second claim bounds the expected gap.',
+      provenance: { derived: 'The losses are G-Lipschitz, so G times the second claim bounds the expected gap.' },
       mutants: {
         'G^2*eta*(2*k/n + sqrt(8 + 16*k/n))/n^2': { counterexample: opposedLosses, reason: 'divides the bound by n^2' },
       },
     },
     distance: {
       claim: 'E[argStability] <= G*eta*(2*k/n + sqrt(8 + 16*k/n))',
-      standing: 'derived: docs/explanation/derivations.md#stability-of-saga-and-of-delayed-sgd',
+      provenance: { derived: 'docs/explanation/derivations.md#stability-of-saga-and-of-delayed-sgd' },
       tightness: { 0.32: opposedLosses },
       mutants: { 'G*eta*k/n': { counterexample: opposedLosses, reason: 'claims half the bound of SGD' } },
     },

@@ -31,8 +31,10 @@ export default theorem({
     uniform: {
       claim: 'E[G*argStability] <= 2*G^2*(1 - (1 - eta*q)^k)/(n*q)',
       summary: 'G times the distance bounds the change of any loss on the ball, with its weight decay',
-      standing:
-        'derived: As in the source, a step on a common example contracts the distance by 1 - eta q. The replaced example adds at most 2 eta B (1 + mu rho) <= 2 eta G, with probability 1/n. The sum of this series implies the uniform stability in its Theorem 5.',
+      provenance: {
+        derived:
+          'As in the source, a step on a common example contracts the distance by 1 - eta q. The replaced example adds at most 2 eta B (1 + mu rho) <= 2 eta G, with probability 1/n. The sum of this series implies the uniform stability in its Theorem 5.',
+      },
       tightness: { 0.26: opposedLosses() },
       mutants: {
         'G^2*(1 - (1 - eta*q)^k)/(2*n*q)': 'divides the stability constant by 4',

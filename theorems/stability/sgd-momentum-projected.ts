@@ -30,8 +30,10 @@ export default theorem({
     uniform: {
       claim: 'E[G*argStability] <= 2*eta*G^2/(n*(q - 3*beta))',
       summary: 'G times the distance bounds the change of any loss on the ball, with its weight decay',
-      standing:
-        'derived: The expected distances satisfy d+ <= (1 - q + beta) d + beta d- + 2 eta B/n, so they stay below 2 eta B/(n (q - 2 beta)). This implies the uniform stability in Theorem 18 of the source.',
+      provenance: {
+        derived:
+          'The expected distances satisfy d+ <= (1 - q + beta) d + beta d- + 2 eta B/n, so they stay below 2 eta B/(n (q - 2 beta)). This implies the uniform stability in Theorem 18 of the source.',
+      },
       tightness: { 0.17: opposedLosses(0.5, 5) },
       mutants: {
         'eta*G^2/(3*n*(q - 3*beta))': 'divides the stability constant by 6',
@@ -44,8 +46,7 @@ export default theorem({
     gap: {
       claim: 'E[genGap] <= 2*eta*G^2/(n*(q - 3*beta))',
       summary: 'the expected generalization gap, which is at most the uniform stability constant',
-      standing: 'ramezani2024, Theorem 18',
-      seen: 'JMLR 25',
+      provenance: { published: 'ramezani2024, Theorem 18', versionRead: 'JMLR 25' },
       mutants: {
         'eta*G^2/(8*n*(q - 3*beta))': 'divides the bound on the generalization gap by 16',
         '2*eta*G^2/(n^2*(q - 3*beta))': {

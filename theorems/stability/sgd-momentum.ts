@@ -26,7 +26,7 @@ export default theorem({
   claims: {
     distance: {
       claim: 'E[argStability] <= 2*G/(mu*n)*(1 + theta)/(1 - theta)',
-      standing: 'derived: docs/explanation/derivations.md#stability-with-momentum',
+      provenance: { derived: 'docs/explanation/derivations.md#stability-with-momentum' },
       tightness: { 0.99: opposedLosses(0) },
       mutants: {
         '2*G/(mu*n)': { counterexample: opposedLosses(0.2), reason: 'claims the bound of SGD without momentum' },
@@ -36,8 +36,10 @@ export default theorem({
     gap: {
       claim: 'E[genGap] <= 2*G^2/(mu*n)*(1 + theta)/(1 - theta)',
       summary: 'the expected generalization gap',
-      standing:
-        'derived: The weight decay cancels in the gap, and the f_i are G-Lipschitz. So G times the first claim bounds their uniform stability, and hence the expected gap.',
+      provenance: {
+        derived:
+          'The weight decay cancels in the gap, and the f_i are G-Lipschitz. So G times the first claim bounds their uniform stability, and hence the expected gap.',
+      },
       tightness: { 0.49: opposedLosses(0) },
       mutants: {
         'G^2/(2*mu*n)': 'a quarter of the bound without momentum',

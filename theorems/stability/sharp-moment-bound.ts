@@ -43,7 +43,7 @@ export default theorem({
     moment: '$\\|\\sum_i g_i\\|_p$ L_p norm of the sum',
   },
   claim: 'moment <= 12*sqrt(2)*p*n*beta*ceil(log2(n)) + 4*M*sqrt(p*n)',
-  standing: 'bousquet2020',
+  provenance: { published: 'bousquet2020' },
   proofIdea:
     'Split the indices recursively into halves, and write each $g_i$ as a telescoping sum of conditional ' +
     'expectations over the $\\lceil\\log_2 n\\rceil$ levels. Within a block the increments are conditionally ' +

@@ -24,14 +24,16 @@ export default theorem({
     theta: 'contraction factor of an epoch [1]',
   },
   claim: 'mean_{j<k} gap_j <= theta*Delta when k >= 1 and 0 < theta < 1 and b > 0',
-  standing:
-    'derived: If b > 0 and theta > 0, then 4 L eta <= a < 1. The gaps of gradient descent then fall by the factor 1 - eta mu, so their mean is at most Delta/(mu eta k).',
+  provenance: {
+    derived:
+      'If b > 0 and theta > 0, then 4 L eta <= a < 1. The gaps of gradient descent then fall by the factor 1 - eta mu, so their mean is at most Delta/(mu eta k).',
+  },
   falseClaims: {
     'mean_{j<k} gap_j <= theta*Delta when k >= 1 and 0 < theta < 1': {
       source: 'reddi2015, Theorem 2',
       erratum: {
         kind: 'slip',
-        seen: 'The NeurIPS 2015 proceedings, page 6 of the paper, without the supplement.',
+        versionRead: 'The NeurIPS 2015 proceedings, page 6 of the paper, without the supplement.',
         setting:
           'The delays are at most τ, and the only condition on the step size is 0 < θ < 1. We state one epoch of ' +
           'length k with one component and no actual delay, where SVRG is gradient descent and the sparsity ' +

@@ -34,7 +34,7 @@ export default theorem({
   symbols: { m: 'steps between full gradients, in the mean' },
   claim:
     'E[distSquared + 4*eta^2*m*referenceSpread] <= max(1 - eta*mu, 1 - 1/(2*m))^k*(D^2 + 4*eta^2*m*referenceSpread0)',
-  standing: 'kovalev2020, Theorem 5',
+  provenance: { published: 'kovalev2020, Theorem 5' },
   proofIdea:
     'The second moment of the step is bounded by the gap and by the spread of the gradients at the reference point ' +
     'around those at $x^*$. With probability $1/m$ the reference point is renewed, so that spread contracts and ' +

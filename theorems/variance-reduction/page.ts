@@ -26,7 +26,7 @@ export default theorem({
     h: 'step size as a fraction of the largest admissible one',
   },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
-  standing: 'li2021page, Theorem 1',
+  provenance: { published: 'li2021page, Theorem 1' },
   proof: {
     from: 1,
     each: ['b'],

@@ -20,13 +20,13 @@ export default theorem({
   claims: {
     average: {
       claim: 'E[avgGap] <= 32*n/k*start when k >= 1',
-      standing: 'schmidt2017, Theorem 1',
+      provenance: { published: 'schmidt2017, Theorem 1' },
       mutants: { '0.2*n/k*start': 'divides the bound by 160' },
     },
     linear: {
       claim: 'E[gap] <= (1 - min(mu/(16*L), 1/(8*n)))^k*start',
       assumes: ['strongly-convex(mu)'],
-      standing: 'schmidt2017, Theorem 1',
+      provenance: { published: 'schmidt2017, Theorem 1' },
       tightness: { 0.3: on(identicalComponents(4), { T: 1 }) },
       mutants: {
         '(1 - min(mu/(16*L), 1/(8*n)))^k*start/4': 'a quarter of the bound',

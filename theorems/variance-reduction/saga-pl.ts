@@ -12,7 +12,7 @@ export default theorem({
   method: saga,
   where: ['0 < eta <= 1/(3*L*n^(2/3))'],
   claim: 'E[gap] <= (1 - min(eta*mu, 1/(4*n)))^k*Delta',
-  standing: 'derived: docs/explanation/derivations.md#saga-under-the-pl-inequality',
+  provenance: { derived: 'docs/explanation/derivations.md#saga-under-the-pl-inequality' },
 
   proofIdea:
     'The noise of a step is at most $L$ times the distance to the points of the table. Each step renews one of the $n$ ' +

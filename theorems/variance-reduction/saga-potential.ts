@@ -48,7 +48,7 @@ export default theorem({
     c: 'weight of the distance',
   },
   claim: 'E[V] <= (1 - eta*mu)*V0 when k == 1',
-  standing: 'defazio2014, Theorem 1',
+  provenance: { published: 'defazio2014, Theorem 1' },
   proof: {
     assuming: ['mu < L'],
     conclusion: {

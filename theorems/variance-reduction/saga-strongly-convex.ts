@@ -23,8 +23,10 @@ export default theorem({
     memory: '$m$ weight of the initial error of the gradient table',
   },
   claim: 'E[distSquared] <= (1 - rate)^k*(D^2 + memory*Delta)',
-  standing: 'defazio2014, Section 2',
-  seen: 'arXiv v3; the preprint of July 2014 has other constants',
+  provenance: {
+    published: 'defazio2014, Section 2',
+    versionRead: 'arXiv v3; the preprint of July 2014 has other constants',
+  },
   proofIdea:
     'The variance of a step is bounded by how far the new gradients and those in the table are from the gradients ' +
     'at $x^*$. A step renews each entry of the table with probability $1/n$, so the error of the table contracts. A ' +

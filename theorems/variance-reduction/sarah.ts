@@ -20,7 +20,7 @@ export default theorem({
   where: ['0 < eta < 1/L'],
   symbols: { m: 'number of inner iterations' },
   claim: 'E[gradSquared] <= (1/(mu*eta*(m + 1)) + eta*L/(2 - eta*L))^k*gradSquared0',
-  standing: 'nguyen2017',
+  provenance: { published: 'nguyen2017' },
   proofIdea:
     'The squared error of the estimate is the sum of its squared changes. By cocoercivity each change shortens the ' +
     'estimate, so they add up to a fraction of the first squared gradient. The descent lemma and strong convexity ' +

@@ -23,8 +23,10 @@ export default theorem({
     b: 'size of the batch',
   },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
-  standing:
-    'derived: A step decreases f by at least eta/2 |∇f(x)|^2 + (1 - eta L)/(2 eta) |x+ - x|^2 - eta/2 |v - ∇f(x)|^2. Each step adds at most L^2/b |x+ - x|^2 to the mean squared error of v, for at most m - 1 steps. So in the sum over the iterations, the errors are absorbed if eta L + (m - 1) (eta L)^2/b <= 1, which is the condition on eta.',
+  provenance: {
+    derived:
+      'A step decreases f by at least eta/2 |∇f(x)|^2 + (1 - eta L)/(2 eta) |x+ - x|^2 - eta/2 |v - ∇f(x)|^2. Each step adds at most L^2/b |x+ - x|^2 to the mean squared error of v, for at most m - 1 steps. So in the sum over the iterations, the errors are absorbed if eta L + (m - 1) (eta L)^2/b <= 1, which is the condition on eta.',
+  },
   proofIdea:
     'Since the last full gradient, the squared error of the estimate is at most $L^2/b$ times the sum of the ' +
     'squared steps. The descent lemma has a multiple of each squared step to spare, which pays for it.',

@@ -29,7 +29,7 @@ export default theorem({
   claims: {
     best: {
       claim: 'V(g - alpha*h) >= (1 - r^2)*V(g)',
-      standing: 'yin2023',
+      provenance: { published: 'yin2023' },
       scale: 'V(g)',
       attainedAt: on({ g: [1, -1, 0, 0], h: [1, -1, 1, -1], alpha: 0.5 }),
       mutants: {
@@ -41,7 +41,7 @@ export default theorem({
     },
     worse: {
       claim: 'V(g - h) > V(g) <=> r < sqrt(V(h)/V(g))/2',
-      standing: 'conjectured',
+      provenance: { conjectured: true },
       mutants: {
         'r < 0': 'claims that the variance increases only for a negative correlation',
         'V(g - h) <= V(g)': 'claims that the control variate never increases the variance',

@@ -20,7 +20,7 @@ export default theorem({
   where: ['0 < eta < 1/(2*L)', 'm ∈ ℕ', 'alpha = (1/(mu*eta*m) + 2*L*eta)/(1 - 2*L*eta)'],
   testRanges: { m: '5..40', T: '1..3' },
   claim: 'E[f(x_s) - f*] <= alpha^s*(f(x_0) - f*)',
-  standing: 'johnson2013, Theorem 1',
+  provenance: { published: 'johnson2013, Theorem 1' },
   symbols: { m: 'steps in an epoch', alpha: '$\\alpha$ contraction factor of an epoch' },
   proofIdea:
     'The variance of a step is at most $4L$ times the sum of the gaps at the inner iterate and at the snapshot. ' +

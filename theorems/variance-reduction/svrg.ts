@@ -21,7 +21,7 @@ export default theorem({
   claims: {
     epoch: {
       claim: 'E[gap] <= (1/(mu*eta*(1 - 2*L*eta)*m) + 2*L*eta/(1 - 2*L*eta))^k*Delta',
-      standing: 'johnson2013, Theorem 1',
+      provenance: { published: 'johnson2013, Theorem 1' },
       proofSketch: [
         {
           statement: 'E[|v_t|^2] <= 4*L*(f(y_t) - f* + f(x) - f*)',

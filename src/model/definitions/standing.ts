@@ -2,7 +2,7 @@
 import type { Proof } from './proof.js';
 import { citation, type Work } from './reference.js';
 
-/** What the `standing` field of a claim declares. */
+/** What the `provenance` of a claim declares. */
 export type DeclaredStanding =
   | { readonly kind: 'published'; readonly source: string; readonly seen?: string; readonly differs?: string }
   | { readonly kind: 'derived'; readonly derivation: string }
@@ -23,12 +23,25 @@ export interface Standing {
   readonly derivation?: string;
 }
 
-/** Parses the `standing` field. Returns undefined if the text has none of its three forms. */
-export function parseStanding(text: string, seen?: string, differs?: string): DeclaredStanding | undefined {
-  const [, kind, detail] = /^(derived|conjectured)(?:: (.+))?$/s.exec(text) ?? [];
-  if (kind === 'conjectured') return { kind, remark: detail };
-  if (kind === 'derived') return detail ? { kind, derivation: detail } : undefined;
-  return /^[a-z]+\d{4}\w*(, .+)?$/i.test(text) ? { kind: 'published', source: text, seen, differs } : undefined;
+/** Where a claim comes from. It has exactly one of `published`, `derived` and `conjectured`. */
+export interface Provenance<Citation = string> {
+  /** The work that states this very claim, such as 'drori2014, Theorem 3.1'. */
+  readonly published?: Citation;
+  /** The version of that work with which the claim was compared, such as 'arXiv v2'. Else it reads "attributed". */
+  readonly versionRead?: string;
+  /** How the hypotheses are weaker than those of that work. In the handbook, such a claim needs a `proof`. */
+  readonly weakerHypotheses?: string;
+  /** A complete argument, or the section of a page in docs/explanation that has it. */
+  readonly derived?: string;
+  /** True, or a remark that names the conjectured part. */
+  readonly conjectured?: true | string;
+}
+
+export function declaredStanding(provenance: Provenance = {}): DeclaredStanding | undefined {
+  const { published, versionRead, weakerHypotheses, derived, conjectured } = provenance;
+  if (published) return { kind: 'published', source: published, seen: versionRead, differs: weakerHypotheses };
+  if (derived) return { kind: 'derived', derivation: derived };
+  return conjectured ? { kind: 'conjectured', remark: conjectured === true ? undefined : conjectured } : undefined;
 }
 
 /** Returns the standing of a claim, or undefined if it neither declares one nor has a proof. */

@@ -11,7 +11,7 @@ import { apply, literal, NOW } from '../../language/ir/build.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { isApply, substitute } from '../../language/ir/traverse.js';
 import type { AsymptoticClaim, Claim } from '../definitions/claim.js';
-import { parseStanding } from '../definitions/standing.js';
+import { declaredStanding } from '../definitions/standing.js';
 import type { Requirement } from '../problems/assumption.js';
 import type { ClaimReader } from './claims.js';
 import { CLAIM_FIELDS, type ClaimSpec, type Rules } from './theoremSpec.js';
@@ -24,7 +24,7 @@ export interface AsymptoticContext {
   readonly where: string;
 }
 
-const SUPPORTED_FIELDS: readonly string[] = ['claim', 'summary', 'standing', 'seen', 'differs', 'assumes', 'mutants'];
+const SUPPORTED_FIELDS: readonly string[] = ['claim', 'summary', 'provenance', 'assumes', 'mutants'];
 
 /** @throws {@link DefinitionError} for a field that needs an explicit constant, or a mutant that has one. */
 export function asymptoticClaim(
@@ -64,7 +64,7 @@ export function asymptoticClaim(
   return {
     text: spec.claim,
     summary: spec.summary,
-    standing: spec.standing && parseStanding(spec.standing, spec.seen, spec.differs),
+    standing: declaredStanding(spec.provenance),
     notation,
     accuracy: accuracy?.symbol,
     claim: explicit({}),

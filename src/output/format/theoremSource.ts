@@ -5,20 +5,12 @@ import { InstanceError } from '../../common/errors.js';
 import { formulaText } from '../../language/print/formula.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import type { Proof } from '../../model/definitions/proof.js';
+import { PROVENANCE_FIELDS } from '../../model/reader/theoremSpec.js';
 import { claimText } from '../../model/simulation/describe.js';
 import { sourceStrings } from './sourceStrings.js';
 
 /** These fields hold sentences, in which a question mark is punctuation. */
-const PROSE_FIELDS: readonly (string | undefined)[] = [
-  'title',
-  'summary',
-  'notes',
-  'note',
-  'reason',
-  'standing',
-  'seen',
-  'source',
-];
+const PROSE_FIELDS = ['title', 'summary', 'notes', 'note', 'reason', 'source', ...Object.keys(PROVENANCE_FIELDS)];
 
 /** A claim contains a relation, and an update rule does not. */
 const isClaim = (text: string): boolean => /<=|>=|≤|≥/.test(text);
@@ -49,7 +41,7 @@ export function insertAnswer(path: string, text: string, answer: AskResult): str
   if (Object.keys(formulas).length > 1)
     fail(`only one parameter can be written, but the answer has ${Object.keys(formulas).join(' and ')}`);
   const matches = sourceStrings(path, text).filter(
-    ({ raw, field }) => raw.includes('?') && !PROSE_FIELDS.includes(field) && isClaim(raw) === isBound,
+    ({ raw, field = '' }) => raw.includes('?') && !PROSE_FIELDS.includes(field) && isClaim(raw) === isBound,
   );
   if (matches.length !== 1)
     fail(

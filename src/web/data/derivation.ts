@@ -1,5 +1,5 @@
 /**
- * Typesets the derivation of a bound of ours. It is the text of the claim's `derived:` standing, followed by each section
+ * Typesets the derivation of a bound of ours. It is the text of the claim's `provenance.derived`, followed by each section
  * of docs/explanation to which that text, or one of those sections, refers. The sections keep their order.
  */
 
