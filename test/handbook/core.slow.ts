@@ -52,17 +52,7 @@ it('can typeset the formulas of every summary', () => {
 
 it('states each core theorem before its evidence', () => {
   const statement = ['assumes', 'method', 'computation', 'parameters', 'where', 'when', 'claim', 'claims'];
-  const evidence = [
-    'testRanges',
-    'proof',
-    'proofSketch',
-    'attainedAt',
-    'tightness',
-    'examples',
-    'mutants',
-    'without',
-    'experiment',
-  ];
+  const evidence = ['testRanges', 'proof', 'proofSketch', 'tightness', 'examples', 'mutants', 'without', 'experiment'];
   for (const id of core) {
     const spec = specOf(theorems[id])!;
     for (const part of [spec, ...Object.values(spec.claims ?? {})]) {

@@ -55,7 +55,7 @@ export default theorem({
     short: {
       claim: '|x_T| <= r*|x_0| + sqrt(1 + eta*lambda*(beta2 - beta1)*(1 + C)/((1 - beta1)*(1 - beta2)))/lambda',
       provenance: { derived: 'docs/explanation/derivations.md#the-box-of-adamw' },
-      attainedAt: constantGradients(),
+      tightness: { ratio: 1, on: constantGradients() },
       mutants: {
         'r*|x_0| + 1/lambda': {
           counterexample: growingGradients(),
@@ -70,7 +70,7 @@ export default theorem({
         derived:
           'By the Cauchy-Schwarz inequality, |m_t| <= U sqrt(v_t). So |x_t| <= (1 - eta lambda) |x_{t-1}| + eta U; unroll this recursion.',
       },
-      attainedAt: growingGradients(),
+      tightness: { ratio: 1, on: growingGradients() },
     },
   },
   proofIdea:

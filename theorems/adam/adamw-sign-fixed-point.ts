@@ -30,7 +30,10 @@ export default theorem({
         derived:
           'Inside the box, each coordinate moves by at most 2 eta. By the descent lemma, f decreases by at least eta times the residual minus 2 eta^2 d L. Sum over the iterations.',
       },
-      tightness: { 0.95: on(scalarQuadratic(), { eta: '0.0001/lambda', lambda: '0.01*sqrt(L/Delta)', T: 140 }) },
+      tightness: {
+        ratio: 0.95,
+        on: on(scalarQuadratic(), { eta: '0.0001/lambda', lambda: '0.01*sqrt(L/Delta)', T: 140 }),
+      },
       mutants: {
         'Delta/(eta*k)': {
           counterexample: on(scalarQuadratic(), { eta: '0.1/lambda', lambda: '0.7*sqrt(L/Delta)', T: 40 }),

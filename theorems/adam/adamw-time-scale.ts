@@ -40,7 +40,7 @@ export default theorem({
       claim: '|x_T + eta*sum_{t=1}^{m} (1 - a)^(t - 1)*u_{T+1-t}| <= exp(-a*m)/lambda',
       provenance: { conjectured: true },
       summary: 'what all but the last m updates add falls exponentially with m',
-      tightness: { 0.9: on({ u: tabulate(60, () => 1), m: 1, eta: 0.1, lambda: 1 }) },
+      tightness: { ratio: 0.9, on: on({ u: tabulate(60, () => 1), m: 1, eta: 0.1, lambda: 1 }) },
       mutants: {
         'exp(-lambda*m)/lambda':
           'claims that updates are forgotten after 1/lambda iterations instead of 1/(eta lambda)',

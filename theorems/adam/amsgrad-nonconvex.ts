@@ -48,7 +48,7 @@ export default theorem({
     alpha: '[0.01*G/L, 10*G/L]',
     eps: '[0.1*G, 10*G]',
   },
-  tightness: { 0.8: on(noiselessHuber(), { beta2: 0.5, beta1: 0, alpha: '0.06*G/L', eps: 'G', T: 3000 }) },
+  tightness: { ratio: 0.8, on: on(noiselessHuber(), { beta2: 0.5, beta1: 0, alpha: '0.06*G/L', eps: 'G', T: 3000 }) },
   examples: on(huber({ L: 1, kink: 1, start: 2 }), noNoise({ sigma2: 0 }), {
     beta1: 0.5,
     beta2: 0.9,

@@ -23,7 +23,7 @@ export default theorem({
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - gamma)))*Q when k >= 1 and Q > 0',
       provenance: { published: 'alacaoglu2020, Theorem 1' },
-      tightness: { 0.7: on(corner(), { alpha: '0.7*Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
+      tightness: { ratio: 0.7, on: on(corner(), { alpha: '0.7*Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
       mutants: {
         'Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1': 'omits the term proportional to the step size alpha',
         'alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - gamma)))*Q': 'omits the term of the diameter Dinf',
@@ -51,7 +51,7 @@ export default theorem({
         'regret <= Dinf^2*sqrt(k)/(2*alpha)*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/(1 - beta2))*Q/2 when k >= 1 and Q > 0 and beta1 == 0',
       summary: 'without momentum, half of the second term suffices',
       provenance: { conjectured: true },
-      attainedAt: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }),
+      tightness: { ratio: 1, on: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
     },
   },
 

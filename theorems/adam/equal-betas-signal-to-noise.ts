@@ -39,7 +39,7 @@ export default theorem({
       claim: '|m|/sqrt(v) <= 1',
       provenance: { derived: 'The denominator in the claim `ratio` is at least 1.' },
       summary: 'so no step is longer than the learning rate',
-      attainedAt: on({ g: [0.3, 0.3, 0.3], beta: 0.9 }),
+      tightness: { ratio: 1, on: on({ g: [0.3, 0.3, 0.3], beta: 0.9 }) },
       without: {
         beta2: {
           parameters: { beta2: '0.9999' },

@@ -42,7 +42,7 @@ export default theorem({
         derived:
           'By the claim `steps`, the step is at most (1 - 0.9^k)/sqrt(1 - 0.999^k). For k >= 24 this is below 1/sqrt(1 - 0.999^24) < 6.5. The largest of the other 23 values is below 6.569, at k = 12.',
       },
-      attainedAt: defaultBetas,
+      tightness: { ratio: 1, on: defaultBetas },
       mutants: {
         '(1 - beta1)/sqrt(1 - beta2)': {
           counterexample: defaultBetas,

@@ -29,7 +29,7 @@ export default theorem({
       claim:
         'E[meanGradSquared] <= (Ginf + eps)*(2*Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k))) when k >= 1',
       provenance: { derived: 'docs/explanation/derivations.md#adam-with-a-fixed-epsilon' },
-      tightness: { 0.98: on(noiseless(), { beta1: 0, T: 1 }) },
+      tightness: { ratio: 0.98, on: on(noiseless(), { beta1: 0, T: 1 }) },
       mutants: {
         '(Ginf + eps)*(2*Delta/(eta*k) + sigma2/(2*eps)*(1 - beta1 + 1/((1 - beta1)*k)))': {
           counterexample: on(huberFrom(0.01), rademacher({ B: 0.3 }), {

@@ -62,7 +62,7 @@ export default theorem({
           'Let r = (1 - beta1)/(1 + beta1) and q = (A + eps/h)/(R + eps/h) >= 1. Suppose that m/x lies in [-r h, 0], as at the start. Then m+ = u r h x with u >= 1, and sqrt(v+) <= h R gives -x+/x >= 2 u q - 1. This is at least u, so the hypothesis holds again, and at least 2 q - 1, the factor of the claim.',
       },
       summary: 'inside of it, runs are driven out exponentially fast',
-      attainedAt: on(withAmplitudeRatio(2), { T: 1 }),
+      tightness: { ratio: 1, on: on(withAmplitudeRatio(2), { T: 1 }) },
     },
   },
   proofIdea:

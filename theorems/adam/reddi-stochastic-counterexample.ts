@@ -29,7 +29,7 @@ export default theorem({
           'A large gradient moves x down by at most 1/sqrt(1 - beta2). Otherwise x moves up by 1/sqrt(beta2 v + 1 - beta2), and E[v] <= E[g^2] = 4m - 3. By Jensen’s inequality the mean step is at least c.',
       },
       samplingBound: '-k/sqrt(1 - beta2) <= f(x) <= k/sqrt(1 - beta2)',
-      attainedAt: on({ m: 5, beta2: 0, T: 3 }),
+      tightness: { ratio: 1, on: on({ m: 5, beta2: 0, T: 3 }) },
       mutants: {
         '(1 - 1/m - 1/(m*sqrt(1 - beta2)))*k': {
           counterexample: on({ m: 3, beta2: 0.1, T: 3 }),

@@ -37,7 +37,7 @@ export default theorem({
     'lag and the noise, each coordinate moves by $\\alpha$ against the sign of its partial derivative. The descent ' +
     'lemma turns this into a decrease by $\\alpha \\|\\nabla f\\|_1$.',
 
-  tightness: { 0.8: on(slope, { c: 0.002, T: 1500 }) },
+  tightness: { ratio: 0.8, on: on(slope, { c: 0.002, T: 1500 }) },
   examples: on(slope, { c: 0.016, T: 400 }),
   mutants: {
     'Delta/(alpha*k) + (3 + U)*sqrt(d*sigma2)': {

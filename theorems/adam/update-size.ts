@@ -38,7 +38,10 @@ export default theorem({
   proofIdea:
     'Write each term of $m$ as a factor times the square root of the same term of $v$. By Cauchy-Schwarz $m^2/v$ is ' +
     'at most the sum of the squared factors, a geometric series in $\\beta_1^2/\\beta_2$.',
-  attainedAt: [growingGradients(0.9, 0.999, 30), growingGradients(0.9, 0.999, 5000), growingGradients(0.5, 0.9, 10)],
+  tightness: {
+    ratio: 1,
+    on: [growingGradients(0.9, 0.999, 30), growingGradients(0.9, 0.999, 5000), growingGradients(0.5, 0.9, 10)],
+  },
   mutants: {
     '1': {
       counterexample: growingGradients(0.5, 0.9, 10),

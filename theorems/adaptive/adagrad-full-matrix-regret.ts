@@ -31,7 +31,7 @@ export default theorem({
     'trace. The squared steps add up to twice that trace at most, since the trace of a matrix square root is ' +
     'concave.',
 
-  tightness: { 0.7: on({ g: tabulate(12, (t) => [pow(-1, t)]), u: [-0.5], eta: 1 }) },
+  tightness: { ratio: 0.7, on: on({ g: tabulate(12, (t) => [pow(-1, t)]), u: [-0.5], eta: 1 }) },
   mutants: {
     '(D^2/(2*eta) + eta)*tr(G_k^(1/2))/2': 'half the bound',
     'D^2/(2*eta)*tr(G_k^(1/2))': 'omits the term proportional to the step size',

@@ -22,7 +22,10 @@ export default theorem({
     '$\\sum_k a_k/\\sqrt{a_0 + \\dots + a_k} \\le 2\\sqrt{\\sum_k a_k}$ for the squared gradients. The step makes ' +
     'both parts equal.',
 
-  tightness: { 0.7: oneLinearLoss, 0.73: twoLinearLosses },
+  tightness: [
+    { ratio: 0.7, on: oneLinearLoss },
+    { ratio: 0.73, on: twoLinearLosses },
+  ],
   mutants: {
     'R*sqrt(s)': {
       counterexample: twoLinearLosses,

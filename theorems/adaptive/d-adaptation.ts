@@ -55,7 +55,7 @@ export default theorem({
       claim: 'r <= D',
       provenance: { published: 'defazio2023' },
       summary: 'the guess is never too large',
-      attainedAt: on(absoluteValue, { q: 1 }),
+      tightness: { ratio: 1, on: on(absoluteValue, { q: 1 }) },
       mutants: {
         'D/2': 'claims that the distance estimate never exceeds D/2',
         'r >= 0.9*D when k >= 50 and q >= 0.1': 'claims that the distance estimate reaches 0.9 D within 50 iterations',

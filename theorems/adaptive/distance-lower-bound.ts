@@ -23,7 +23,7 @@ export default theorem({
     below: {
       claim: 'sum_{j<k} c^j*<∇f(x_j), x0 - x_j> <= D*|sum_{j<k} c^j*∇f(x_j)| when k >= 1',
       provenance: { published: 'mishchenko2023' },
-      tightness: { 0.95: on(scalarQuadratic, { h: 0.9, c: 100, T: 3 }) },
+      tightness: { ratio: 0.95, on: on(scalarQuadratic, { h: 0.9, c: 100, T: 3 }) },
       mutants: { 'D/2*|sum_{j<k} c^j*∇f(x_j)|': 'replaces the distance D by D/2' },
       without: {
         convex: {
@@ -40,7 +40,7 @@ export default theorem({
       claim: 'sum_{j<k} <∇f(x_j), x0 - x_j> >= ((1 - h)*D - dist)/(2 - h)*|sum_{j<k} ∇f(x_j)| when k >= 1 and h < 1',
       provenance: { conjectured: true },
       summary: 'and not far below',
-      attainedAt: on(scalarQuadratic, { h: 0.3, c: 1, T: 12 }),
+      tightness: { ratio: 1, on: on(scalarQuadratic, { h: 0.3, c: 1, T: 12 }) },
       mutants: { '(D - dist)/2*|sum_{j<k} ∇f(x_j)|': 'uses the factor of the limit h -> 0 for every step size' },
     },
   },

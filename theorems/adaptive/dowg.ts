@@ -58,7 +58,7 @@ export default theorem({
       summary: 'both follow from this',
       claim: 'sum_{j<k} r_j^2*(f(x_j) - f*) <= r*(2*D + 3*r/2)*sqrt(sum_{j<k} r_j^2*|∇f(x_j)|^2) when k >= 1',
       provenance: { derived: 'docs/explanation/derivations.md#distance-over-gradients' },
-      tightness: { 0.499: absoluteValue(1) },
+      tightness: { ratio: 0.499, on: absoluteValue(1) },
       without: {
         convex: {
           counterexample: on(gaussianDip({ start: 6 }), { q: 0.01, p: 9, T: 1 }),

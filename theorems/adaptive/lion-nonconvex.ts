@@ -40,7 +40,7 @@ export default theorem({
     'the square root of the sum of their squared weights.',
 
   // As many steps as it takes to arrive.
-  attainedAt: on(noiselessScalar(3), { c: Math.SQRT2 / 300, beta1: 0, beta2: 0, T: 300 }),
+  tightness: { ratio: 1, on: on(noiselessScalar(3), { c: Math.SQRT2 / 300, beta1: 0, beta2: 0, T: 300 }) },
   mutants: {
     'Delta/(eta*k) + eta*C/2 + noise': {
       reason: 'omits the term for the lag of the momentum',

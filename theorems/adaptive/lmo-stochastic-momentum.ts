@@ -38,7 +38,7 @@ export default theorem({
     'is lag, a geometric series, plus averaged noise. The noise is averaged in the Euclidean norm, which costs the ' +
     'factor $\\rho$.',
 
-  tightness: { 0.99: on(diagonalTarget(3, 1), noiseless, { c: Math.SQRT2 / 300, a: 1, T: 300 }) },
+  tightness: { ratio: 0.99, on: on(diagonalTarget(3, 1), noiseless, { c: Math.SQRT2 / 300, a: 1, T: 300 }) },
   mutants: {
     'Delta/(eta*k) + eta*C/2 + 2*floor': {
       reason: 'omits the term for the lag of the momentum',

@@ -28,7 +28,7 @@ export default theorem({
     rate: {
       claim: 'E[meanGap] <= G*D/(a*sqrt(k)) when k >= 1',
       provenance: { published: 'schaipp2023' },
-      attainedAt: absoluteValue,
+      tightness: { ratio: 1, on: absoluteValue },
       mutants: {
         'G*D/(a*k)': {
           counterexample: on(absoluteDeviations({ rows: rows('1 0; 0 1'), minimizer: [0, 0], start: [1, 1] }), {
@@ -43,7 +43,7 @@ export default theorem({
       claim: '|x+ - x*|^2 + |x+ - x|^2 <= |x - x*|^2',
       provenance: { published: 'schaipp2023' },
       summary: 'no step of any run leads away from the minimizer',
-      attainedAt: absoluteValue,
+      tightness: { ratio: 1, on: absoluteValue },
     },
   },
   proofIdea:

@@ -36,7 +36,7 @@ export default theorem({
           'A step keeps the singular vectors. For a singular value x in (0, 1] and e = 1 - x^2, it gives x+ = x (1 + e/2) > 0 and e+ = e^2 (3 + e)/4, which lies in [0, e^2].',
       },
       scale: '1',
-      attainedAt: scalarMatrix(0.001, 1),
+      tightness: { ratio: 1, on: scalarMatrix(0.001, 1) },
       mutants: { "|I - X_0'*X_0|_2^(3^k)": 'claims cubic instead of quadratic convergence' },
     },
     polar: {
@@ -47,7 +47,7 @@ export default theorem({
       },
       scale: '1',
       summary: 'and the limit is the polar factor',
-      tightness: { 0.99: scalarMatrix(0.001, 1) },
+      tightness: { ratio: 0.99, on: scalarMatrix(0.001, 1) },
       mutants: {
         '|X_0 - U|_2/2^k': {
           counterexample: scalarMatrix(0.001, 1),

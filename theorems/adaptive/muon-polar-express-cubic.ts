@@ -32,7 +32,7 @@ export default theorem({
     error: {
       claim: '|1 - beta*(3*alpha*s - (alpha*s)^3)/2| <= beta - 1',
       provenance: { published: 'amsel2025' },
-      attainedAt: [on({ ...optimalCubic(0.1), s: 0.1 }), on({ ...optimalCubic(0.5), s: 1 })],
+      tightness: { ratio: 1, on: [on({ ...optimalCubic(0.1), s: 0.1 }), on({ ...optimalCubic(0.5), s: 1 })] },
       mutants: {
         '|1 - (3*s - s^3)/2| <= beta - 1': 'claims the same error for the classical Newton-Schulz polynomial',
       },
@@ -41,7 +41,7 @@ export default theorem({
       claim: 'max(|1 - q*l - r*l^3|, |1 - q/alpha - r/alpha^3|, |1 - q - r|) >= beta - 1',
       provenance: { published: 'amsel2025' },
       summary: 'every odd cubic errs as much at l, 1/alpha or 1',
-      attainedAt: on({ ...optimalCubic(0.1), s: 0.1 }),
+      tightness: { ratio: 1, on: on({ ...optimalCubic(0.1), s: 0.1 }) },
     },
   },
   proofIdea:

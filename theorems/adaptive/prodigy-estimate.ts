@@ -55,7 +55,7 @@ export default theorem({
     estimate: {
       claim: 'r <= D',
       provenance: { published: 'mishchenko2023' },
-      attainedAt: on(absoluteValue, { q: 1 }),
+      tightness: { ratio: 1, on: on(absoluteValue, { q: 1 }) },
       mutants: {
         'r <= D/2 when r > d0': 'claims that the distance estimate never grows beyond D/2',
         'r >= 0.9*D when k >= 50 and q >= 0.1': 'claims that the distance estimate reaches 0.9 D within 50 iterations',

@@ -32,7 +32,7 @@ export default theorem({
     step: { 'descent(x, x+)': '2/eta', preconditioned: '2/(G*eta^2)', 'bounded-variance': '1/eps' },
     conclusion: { scale: 'k/(G + eps)', 'bounded-below(x)': '2/eta' },
   },
-  tightness: { 0.98: noiseless('100*G', 1) },
+  tightness: { ratio: 0.98, on: noiseless('100*G', 1) },
   mutants: {
     '(G + eps)*(2*Delta/(eta*k) + sigma2/(2*eps))': {
       counterexample: on(huberFrom(0.01), rademacher({ B: 0.3 }), { beta2: 0.5, eps: '100*G', eta: 'eps/L', T: 10 }),

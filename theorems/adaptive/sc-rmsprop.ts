@@ -31,7 +31,7 @@ export default theorem({
     regret: {
       claim: 'regret <= d*delta*Dinf^2/(2*alpha) + alpha/(2*c)*logarithms when k >= 1',
       provenance: { published: 'mukkamala2017, Theorem 4.2', versionRead: 'the first author’s copy' },
-      tightness: { 0.5: damped() },
+      tightness: { ratio: 0.5, on: damped() },
       mutants: {
         'alpha/(2*c)*logarithms': {
           counterexample: damped(),

@@ -50,7 +50,7 @@ export default theorem({
     'the proof for AdaGrad goes through, and the trace of a Kronecker product is the product of the traces.',
 
   testRanges: { k: '1..20', m: '1..3', n: '1..3', eta: '[0.1, 10]', G: '[-2, 2]^(k x m x n)', U: '[-2, 2]^(m x n)' },
-  tightness: { 0.8: alternatingGradients() },
+  tightness: { ratio: 0.8, on: alternatingGradients() },
   mutants: {
     '(D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))/2': 'half the bound',
     'D^2/(2*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))': 'omits the term proportional to the step size',

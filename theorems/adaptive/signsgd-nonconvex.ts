@@ -37,7 +37,7 @@ export default theorem({
     'Markov’s inequality an entry times the probability of a wrong sign is at most the noise in it. Add up over the ' +
     'steps.',
 
-  tightness: { 0.95: on(noiselessQuadratic(1), { c: 0.02, T: 60 }) },
+  tightness: { ratio: 0.95, on: on(noiselessQuadratic(1), { c: 0.02, T: 60 }) },
   mutants: {
     'Delta/(eta*k) + 2*sqrt(d*sigma2/b)': {
       counterexample: on(noiselessQuadratic(1), { c: 1, T: 40 }),

@@ -35,9 +35,11 @@ export default theorem({
     'The step is the one of length $\\eta$ with the steepest slope, which is the dual norm of the gradient. ' +
     'Curvature takes back at most $C\\eta^2/2$. Add up over the steps.',
 
-  // As many steps as it takes to arrive.
-  attainedAt: scaledIdentityTarget(3, 1, Math.SQRT2 / 300, 300),
-  tightness: { 0.99: scaledIdentityTarget(3.25, 4, 0.2, 300) },
+  tightness: [
+    // As many steps as it takes to arrive.
+    { ratio: 1, on: scaledIdentityTarget(3, 1, Math.SQRT2 / 300, 300) },
+    { ratio: 0.99, on: scaledIdentityTarget(3.25, 4, 0.2, 300) },
+  ],
   mutants: {
     '(Delta/(eta*k) + eta*C/2)/2': 'half the bound',
     'Delta/(eta*k)': 'omits the error floor of a constant step size',

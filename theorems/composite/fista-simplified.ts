@@ -25,7 +25,7 @@ export default theorem({
     exact: {
       claim: 'gap <= 2*L*D^2 / (k^2 + 5*k + 2) when k >= 1',
       provenance: { conjectured: 'the exact constant, which is computed for each k' },
-      attainedAt: [worstCaseLinear(1), worstCaseLinear(2), worstCaseLinear(10), worstCaseLinear(40)],
+      tightness: { ratio: 1, on: [worstCaseLinear(1), worstCaseLinear(2), worstCaseLinear(10), worstCaseLinear(40)] },
       mutants: {
         '2*L*D^2 / (k^2 + 5*k + 6)': 'claims the tight bound of the unconstrained case',
         '2*L*D^2 / (k^2 + 6*k + 4)': 'increases the denominator by k + 2',
@@ -48,7 +48,7 @@ export default theorem({
         },
         conclusion: { scale: '(k + 1)^2/2' },
       },
-      tightness: { 0.9: worstCaseLinear(40) },
+      tightness: { ratio: 0.9, on: worstCaseLinear(40) },
       mutants: { 'L*D^2 / (k + 1)^2': 'half the classic constant' },
     },
   },

@@ -17,7 +17,7 @@ export default theorem({
     classic: {
       claim: 'gap <= 2*L*D^2 / (k + 1)^2 when k >= 1',
       provenance: { published: 'beck2009, Theorem 4.4' },
-      tightness: { 0.8: worstCaseLinear(40) },
+      tightness: { ratio: 0.8, on: worstCaseLinear(40) },
       mutants: {
         'L*D^2 / (k + 1)^2': 'half the constant',
         '2*L*D^2 / (k + 4)^2': 'claims the bound of iteration k + 3',
@@ -40,7 +40,11 @@ export default theorem({
     sharper: {
       claim: 'gap <= L*D^2 / (2*tk^2) when k >= 1',
       summary: 'in terms of the momentum sequence t_k >= (k + 1)/2',
-      tightness: { 0.7: worstCaseLinear(3), 0.8: worstCaseLinear(10), 0.95: worstCaseLinear(40) },
+      tightness: [
+        { ratio: 0.7, on: worstCaseLinear(3) },
+        { ratio: 0.8, on: worstCaseLinear(10) },
+        { ratio: 0.95, on: worstCaseLinear(40) },
+      ],
       proof: {
         from: 1,
         state: ['tk >= (k + 1)/2', 't = (1 + sqrt(1 + 4*tk^2))/2'],

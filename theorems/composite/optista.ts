@@ -45,7 +45,7 @@ export default theorem({
     'The steps were found by minimizing the exact worst case over all methods. The proof adds up inequalities of ' +
     'convexity and smoothness with the weights of that solution.',
 
-  attainedAt: ({ T }) => worstCaseLinear(T),
+  tightness: { ratio: 1, on: ({ T }) => worstCaseLinear(T) },
   mutants: { 'L*D^2/(2*theta^2)': 'claims the bound of the optimized gradient method, which has no proximal term' },
   without: {
     'the coefficients of OptISTA': {

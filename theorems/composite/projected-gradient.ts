@@ -28,7 +28,7 @@ export default theorem({
         },
         conclusion: { scale: '2*k' },
       },
-      tightness: { 0.49: worstCaseLinear(10) },
+      tightness: { ratio: 0.49, on: worstCaseLinear(10) },
       mutants: { 'L*D^2/(4*k + 2)': 'claims the tight bound of the unconstrained case' },
     },
     stronglyConvex: {

@@ -36,7 +36,7 @@ export default theorem({
     conclusion: { scale: '4*k', 'interpolation(x, x*)': '2*k', 'convex@h(x, x*)': '2*k' },
   },
   // A linear function on which T iterations cover half of the distance to the constraint.
-  attainedAt: ({ T }) => linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }),
+  tightness: { ratio: 1, on: ({ T }) => linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }) },
   mutants: {
     'L*D^2 / (4*k + 2)': 'claims the tight bound of the unconstrained case',
     '2*L*D^2 / (k + 1)^2': 'claims the accelerated rate O(1/k^2)',

@@ -55,7 +55,7 @@ export default theorem({
     ],
   },
 
-  attainedAt: [lassoWithOffset([1, 0], 1), lassoWithOffset([0, 1], 1.9)],
+  tightness: { ratio: 1, on: [lassoWithOffset([1, 0], 1), lassoWithOffset([0, 1], 1.9)] },
   mutants: {
     'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k) * D': 'uses the contraction factor of the squared distance',
     '((L - mu)/(L + mu))^k * D': 'claims the contraction factor of the optimal step size for every step size',

@@ -25,9 +25,10 @@ export default theorem({
     conclusion: { scale: '4*eta*k', 'convex(x, x*)': '2*eta*(k + 1)' },
   },
   // On |x|, these step sizes cover half of the distance to the minimizer in T iterations.
-  attainedAt: [1, 5, 20].map((T) =>
-    on(absoluteValues({ weights: [1], center: [0], start: [1] }), { eta: 1 / (2 * T), T }),
-  ),
+  tightness: {
+    ratio: 1,
+    on: [1, 5, 20].map((T) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { eta: 1 / (2 * T), T })),
+  },
   mutants: {
     'D^2 / (4*eta*(k + 0.1))': 'replaces k by k + 0.1 in the tight bound',
     'D^2 / (4*eta*k^2)': 'claims the accelerated rate O(1/k^2)',

@@ -65,7 +65,7 @@ export default theorem({
       provenance: { published: 'bauschke2017' },
       summary: 'relative smoothness',
       scale: 'L*(|u|_1 + |z|_1)',
-      attainedAt: scalarProblem,
+      tightness: { ratio: 1, on: scalarProblem },
     },
   },
   proofIdea:

@@ -25,14 +25,14 @@ export default theorem({
     published: {
       claim: 'gap <= (1 + sqrt(2))/(4*sqrt(2))*L*D^2/k^log2(1 + sqrt(2)) when end',
       provenance: { published: 'bok2024silver, Theorem 1.1' },
-      tightness: { 0.55: worstCaseLinear(15) },
+      tightness: { ratio: 0.55, on: worstCaseLinear(15) },
       mutants: { 'L*D^2/(4*S - 2)': 'claims the tight bound of gradient descent, which has no proximal term' },
     },
     exact: {
       claim: 'gap <= L*D^2/(4*(S - 1)) when end and k <= 31',
       provenance: { conjectured: 'k = 15 and 31; before them it is the exact worst case' },
       summary: 'what a straight slope down to a constraint leaves',
-      attainedAt: [1, 3, 7, 15].map(worstCaseLinear),
+      tightness: { ratio: 1, on: [1, 3, 7, 15].map(worstCaseLinear) },
     },
   },
   proofIdea:

@@ -34,7 +34,7 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k' },
       },
-      attainedAt: [4, 16, 25].map(nemirovskiFunction),
+      tightness: { ratio: 1, on: [4, 16, 25].map(nemirovskiFunction) },
       mutants: {
         'bound/2': 'half the bound',
         'D^2 / (2*k*eta)': 'omits the error floor of a constant step size',
@@ -63,7 +63,7 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k', D: '1' },
       },
-      attainedAt: nemirovskiFunction(9),
+      tightness: { ratio: 1, on: nemirovskiFunction(9) },
       mutants: {
         'G*D/T * (scale + 1/scale)/2': 'claims the rate O(1/T) of smooth functions',
         'G*D/sqrt(T)': {

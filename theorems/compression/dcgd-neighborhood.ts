@@ -60,7 +60,7 @@ export default theorem({
     },
   },
 
-  tightness: { 0.3: fromOptimum },
+  tightness: { ratio: 0.3, on: fromOptimum },
   mutants: {
     start: 'omits the error floor',
     'start + floor/10': 'a tenth of the error floor',

@@ -54,7 +54,7 @@ export default theorem({
       'square(v_i - ∇f_i(x*))': 'weight*(max(1 - eta*mu, 1 - alpha/2) - (1 - alpha/2))',
     },
   },
-  tightness: { 0.9: twoWorkers(1) },
+  tightness: { ratio: 0.9, on: twoWorkers(1) },
   mutants: {
     'max(1 - eta*mu, 1 - alpha/2)^(2*k)*start': 'squares the contraction factor',
     'max(1 - 2*eta*mu, 1 - alpha)^k*start': 'doubles both eta mu and alpha/2 in the contraction factor',

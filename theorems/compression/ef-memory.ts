@@ -40,7 +40,7 @@ export default theorem({
     { invariant: '|e|^2 <= 0', step: { invariant: '0', contraction: '1' } },
   ],
 
-  attainedAt: [constantGradient(0.5, 1), constantGradient(0.5, 8), constantGradient(0.75, 20)],
+  tightness: { ratio: 1, on: [constantGradient(0.5, 1), constantGradient(0.5, 8), constantGradient(0.75, 20)] },
   mutants: {
     '(eta*G*r/delta)^2': 'divides by delta instead of 1 - r in the limit of the bound',
     '(eta*G*r)^2': 'counts only the compression error of one iteration',

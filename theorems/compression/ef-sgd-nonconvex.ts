@@ -47,15 +47,17 @@ export default theorem({
         },
         conclusion: { scale: 'eta/2*k', 'bounded-below(x - e)': '1' },
       },
-      tightness: { 0.49: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1 }) },
+      tightness: { ratio: 0.49, on: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1 }) },
       mutants: { 'Delta/(2*eta*k) + eta*L*G^2/4 + 4*(eta*L*G)^2*(1 - delta)/delta^2': 'a quarter of the terms of SGD' },
     },
     sharp: {
       claim: 'E[meanGradSquared] <= (late/2 + sqrt(plain + late^2/4))^2 when k >= 1',
       summary: 'a sharper bound, which implies the first',
       provenance: { derived: 'docs/explanation/derivations.md#error-feedback' },
-      attainedAt: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1 }),
-      tightness: { 0.9: on(noiselessHuber(), shrink({ relativeError: 0.75 }), { eta: '0.018/L', T: 99 }) },
+      tightness: [
+        { ratio: 1, on: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1 }) },
+        { ratio: 0.9, on: on(noiselessHuber(), shrink({ relativeError: 0.75 }), { eta: '0.018/L', T: 99 }) },
+      ],
       mutants: {
         plain: {
           counterexample: on(noiselessHuber(), shrink({ relativeError: 0.875 }), { eta: '0.25/L', T: 7 }),

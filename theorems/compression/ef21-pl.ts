@@ -41,7 +41,7 @@ export default theorem({
     },
   },
 
-  attainedAt: uncompressed,
+  tightness: { ratio: 1, on: uncompressed },
   mutants: {
     '(1 - eta*mu)^k*Delta': 'omits the initial error of the gradient estimates',
     '(1 - 2*eta*mu)^k*start': 'replaces eta mu by 2 eta mu in the contraction factor',

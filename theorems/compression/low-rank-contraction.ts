@@ -43,7 +43,7 @@ export default theorem({
         derived:
           'The r largest of the min(m, n) squared singular values carry at least the fraction r/min(m, n) of their sum, and the error is the sum of the others.',
       },
-      attainedAt: equalSingularValues,
+      tightness: { ratio: 1, on: equalSingularValues },
       mutants: {
         '(1 - (r + 1)/min(m, n))*|G|_F^2': 'claims the bound of rank r + 1',
         '(1 - r/min(m, n))^2*|G|_F^2': 'squares the contraction factor',
@@ -62,7 +62,7 @@ export default theorem({
       provenance: { published: 'eckart1936' },
       scale: '|G|_F^2',
       summary: 'no matrix of rank r does better (Eckart and Young)',
-      attainedAt: equalSingularValues,
+      tightness: { ratio: 1, on: equalSingularValues },
       mutants: { 'e + sigma_r(G)^2': 'uses the smallest error of rank r - 1' },
     },
   },

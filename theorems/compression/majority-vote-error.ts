@@ -39,7 +39,7 @@ export default theorem({
     majority: {
       claim: 'P <= 1/(sqrt(M)*S)',
       provenance: { published: 'bernstein2018' },
-      tightness: { 0.28: uniformNoise(0.129, 50) },
+      tightness: { ratio: 0.28, on: uniformNoise(0.129, 50) },
       mutants: {
         '1/(M*S)': 'claims an error probability of order 1/M instead of 1/sqrt(M)',
         '1/(5*sqrt(M)*S)': 'a fifth of the bound',
@@ -55,7 +55,7 @@ export default theorem({
       claim: 'p <= (2/(9*S^2) if S > 2/sqrt(3) else 1/2 - S/(2*sqrt(3)))',
       provenance: { published: 'bernstein2018' },
       summary: 'since one worker errs with a probability below 1/2',
-      attainedAt: [uniformNoise(1, 0), on({ a: [0.0001, 3], w: [1, 0.5], g: 2, m: 0 })],
+      tightness: { ratio: 1, on: [uniformNoise(1, 0), on({ a: [0.0001, 3], w: [1, 0.5], g: 2, m: 0 })] },
       mutants: {
         '1/(9*S^2) when S > 2/sqrt(3)': 'halves the bound for a high signal-to-noise ratio',
         '1/2 - S/3 when S <= 2/sqrt(3)': 'replaces 2 sqrt(3) by 3 in the bound for a low signal-to-noise ratio',

@@ -48,5 +48,5 @@ export default theorem({
       counterexample: on(singleWorker([1, 1]), scaledRandomK({ entries: 1 }), { h: 1, m: 4, T: 4 }),
     },
   },
-  attainedAt: on(singleWorker([1]), identity({}), { h: 1, m: 1, T: 6 }),
+  tightness: { ratio: 1, on: on(singleWorker([1]), identity({}), { h: 1, m: 1, T: 6 }) },
 });

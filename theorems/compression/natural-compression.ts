@@ -25,6 +25,6 @@ export default theorem({
     'An entry $b(1 + u)$ is rounded to $b$ or $2b$, with the variance $b^2 u(1 - u)$. Over its square that is ' +
     'largest at $u = 1/3$, where it is $1/8$.',
 
-  attainedAt: on({ x: [4 / 3, -8 / 3] }),
+  tightness: { ratio: 1, on: on({ x: [4 / 3, -8 / 3] }) },
   mutants: { '|x|^2/9': 'uses the constant 1/9 of rounding to the nearest power of 2' },
 });

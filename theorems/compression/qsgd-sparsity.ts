@@ -23,7 +23,7 @@ export default theorem({
   claim: 'sum_i min(1, s*|x_i|/|x|) <= min(d, s*sqrt(d))',
   provenance: { derived: 'Use |x|_1 <= sqrt(d) |x|.' },
   proofIdea: 'An entry is sent with probability at most $s|x_i|/\\|x\\|$. And $\\|x\\|_1 \\le \\sqrt{d}\\,\\|x\\|$.',
-  attainedAt: [allOnes(16, 2), allOnes(100, 1), allOnes(4, 5)],
+  tightness: { ratio: 1, on: [allOnes(16, 2), allOnes(100, 1), allOnes(4, 5)] },
   mutants: {
     's*sqrt(d - 1)': 'replaces the dimension d by d - 1',
     'sqrt(s*d)': 'replaces the number of levels s by sqrt(s)',

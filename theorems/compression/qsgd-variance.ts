@@ -29,7 +29,7 @@ export default theorem({
     published: {
       claim: 'variance <= min(d/s^2, sqrt(d)/s)',
       provenance: { published: 'alistarh2017' },
-      tightness: { 0.92: allOnes(200, 1) },
+      tightness: { ratio: 0.92, on: allOnes(200, 1) },
     },
     sharp: {
       claim: 'variance <= min(d/(4*s^2), sqrt(d)/s)',
@@ -38,8 +38,10 @@ export default theorem({
         derived:
           'Use p (1 - p) <= 1/4 for the first term. For the second, p_i <= s |x_i|/|x| and |x|_1 <= sqrt(d) |x|.',
       },
-      attainedAt: allOnes(4, 1),
-      tightness: { 0.92: allOnes(200, 1) },
+      tightness: [
+        { ratio: 1, on: allOnes(4, 1) },
+        { ratio: 0.92, on: allOnes(200, 1) },
+      ],
       mutants: {
         'min(d/(8*s^2), sqrt(d)/s)': 'bounds p (1 - p) by 1/8 instead of 1/4',
         'sqrt(d)/s^2': 'divides sqrt(d) by s^2 instead of s',

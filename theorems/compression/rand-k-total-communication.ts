@@ -26,7 +26,7 @@ export default theorem({
     'A full step leaves the fraction $a = (1 - \\eta h)^2$ of a squared entry, a random one $1 - (1 - a)/n$ on ' +
     'average. By Bernoulli’s inequality the power $n$ of that is at least $a$.',
 
-  tightness: { 0.99: on(quadratic({ spectrum: [1, 0.1], start: [1, 1] }), { h: 0.05, T: 4 }) },
+  tightness: { ratio: 0.99, on: on(quadratic({ spectrum: [1, 0.1], start: [1, 1] }), { h: 0.05, T: 4 }) },
   mutants: { 'when k >= 1': 'also compares at iterations where gradient descent has sent fewer coordinates' },
   without: {
     'diagonal-quadratic': {

@@ -20,7 +20,7 @@ export default theorem({
     loss: {
       claim: 'f(x) >= eps*(x0_1 + x0_2) when min_{j<=k} abs(x_{j,1} - x_{j,2}) > 0',
       provenance: { derived: 'By the second claim, x_1 + x_2 keeps its initial value.' },
-      tightness: { 0.98: on({ eps: 0.5, gamma: 0.013, x0: [2, 1], T: 50 }) },
+      tightness: { ratio: 0.98, on: on({ eps: 0.5, gamma: 0.013, x0: [2, 1], T: 50 }) },
       without: {
         'eps < 1': {
           counterexample: on({ eps: 1.5, gamma: 0.013, x0: [2, 1], T: 200 }),

@@ -39,7 +39,7 @@ export default theorem({
       claim: 'error <= (sqrt(d) - 1)/2*|x|^2',
       provenance: { conjectured: true },
       scale: '|x|^2',
-      attainedAt: [worstCaseVector(4), worstCaseVector(9)],
+      tightness: { ratio: 1, on: [worstCaseVector(4), worstCaseVector(9)] },
       mutants: { '(sqrt(d) - 1)/4*|x|^2': 'half the bound' },
     },
   },

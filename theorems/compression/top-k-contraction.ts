@@ -20,7 +20,7 @@ export default theorem({
   proofIdea:
     'Keeping $k$ entries at random loses the fraction $1 - k/d$ on average. Keeping the largest loses no more.',
 
-  attainedAt: [allOnes(10, 3), allOnes(4, 1)],
+  tightness: { ratio: 1, on: [allOnes(10, 3), allOnes(4, 1)] },
   mutants: {
     '(1 - k/(d - 1))*|x|^2': 'replaces the dimension d by d - 1',
     '(1 - k/d)^2*|x|^2': 'squares the contraction factor',

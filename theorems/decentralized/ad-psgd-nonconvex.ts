@@ -41,7 +41,7 @@ export default theorem({
     'of that distance’s mean square, and its step adds $\\eta G/\\sqrt{n}$ to its square root.',
 
   testRanges: { T: '1..8', eta: '[0.01/L, 2/L]' },
-  tightness: { 0.4: nearMaximum() },
+  tightness: { ratio: 0.4, on: nearMaximum() },
   mutants: {
     '2*Delta/(3*eta*k) + eta*L*G^2/n + n*(2*eta*L*G/(1 - rho))^2': {
       counterexample: nearMaximum(),

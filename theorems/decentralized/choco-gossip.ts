@@ -44,7 +44,7 @@ export default theorem({
     'Gossip on the copies shrinks the disagreement, and adds a little of the copies’ error. Compression shrinks ' +
     'that error, and adds a little of the disagreement. For a short enough step their sum contracts.',
 
-  tightness: { 0.5: on(sixNodeRing, { T: 1 }) },
+  tightness: { ratio: 0.5, on: on(sixNodeRing, { T: 1 }) },
   mutants: {
     '(1 - s*delta/2)^k*V0': {
       counterexample: on(sixNodeRing, { T: 60 }),

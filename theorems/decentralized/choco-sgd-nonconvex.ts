@@ -59,7 +59,7 @@ export default theorem({
           'Gossip keeps the mean x, which moves by -eta times a mean of n independent stochastic gradients. Their mean has a variance of at most sigma2/n, and a bias e with E|e|^2 <= L^2 V by the claim `disagreement`. For eta <= 1/L, the descent lemma gives E[f(x+)] <= f(x) - eta (|∇f(x)|^2 - |e|^2)/2 + L eta^2 sigma2/(2 n). Sum over k steps.',
       },
       assumes: ['bounded-below'],
-      tightness: { 0.3: identicalCosines },
+      tightness: { ratio: 0.3, on: identicalCosines },
       mutants: {
         'Delta/(4*eta*k) + eta*L*sigma2/n + L^2*V': {
           counterexample: identicalCosines,
@@ -71,7 +71,7 @@ export default theorem({
       claim: 'E[mean_i (|x_i - x|^2 + |x_i - z_i|^2)] <= (1 - q^k)^2*V',
       provenance: { derived: 'docs/explanation/derivations.md#choco-sgd' },
       summary: 'the consensus and compression error',
-      tightness: { 0.4: oppositeGradients(1) },
+      tightness: { ratio: 0.4, on: oppositeGradients(1) },
       mutants: {
         '2*eta^2*(G^2 + sigma2)': {
           reason: 'omits the dependence on the spectral gap',

@@ -41,7 +41,7 @@ export default theorem({
     'right norm the step contracts the one, and gossip the other. The sum shrinks by the worse of the two factors.',
 
   testRanges: { T: '1..40' },
-  attainedAt: twoNodes(0, 0.4, 0.1, 20),
+  tightness: { ratio: 1, on: twoNodes(0, 0.4, 0.1, 20) },
   mutants: {
     '(1 - eta*mu)^(2*k)*(D^2 + eta^2*rho/(1 - rho)*sigma2)': {
       counterexample: twoNodes(1, 0.05, 0.9, 10),

@@ -55,8 +55,10 @@ export default theorem({
     },
   },
 
-  attainedAt: slowestRingMode(1),
-  tightness: { 0.99: slowestRingMode(30) },
+  tightness: [
+    { ratio: 1, on: slowestRingMode(1) },
+    { ratio: 0.99, on: slowestRingMode(30) },
+  ],
   mutants: {
     'eta*sqrt(zeta2)': 'omits the dependence on the spectral gap',
     'eta*sqrt(zeta2)*(1 - q^k)/(1 - q^2)': 'replaces 1 - q by 1 - q^2 in the denominator',

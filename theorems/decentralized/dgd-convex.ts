@@ -38,7 +38,7 @@ export default theorem({
     },
     conclusion: { scale: 'k' },
   },
-  tightness: { 0.3: identicalAbsoluteValues(20) },
+  tightness: { ratio: 0.3, on: identicalAbsoluteValues(20) },
   mutants: {
     'D^2/(8*eta*k) + eta*G^2/2 + network': 'a quarter of the first term',
     'D^2/(2*eta*k) + eta*G^2/2': {

@@ -48,8 +48,10 @@ export default theorem({
     'errors of their gradients have mean 0, so by cocoercivity their whole error is at most $\\sqrt{\\kappa}$ times ' +
     'that.',
 
-  attainedAt: twoNodes(0, 0.5, 10),
-  tightness: { 0.9: twoNodes(1, 0.05, 200) },
+  tightness: [
+    { ratio: 1, on: twoNodes(0, 0.5, 10) },
+    { ratio: 0.9, on: twoNodes(1, 0.05, 200) },
+  ],
   mutants: {
     '(1 - eta*mu)^k*(D + b)': 'omits the bias, and so claims convergence to the minimizer',
     '(1 - 2*eta*mu)^k*(D + b) + b': 'replaces eta mu by 2 eta mu in the contraction factor',

@@ -60,7 +60,10 @@ export default theorem({
     },
   },
 
-  tightness: { 0.99: pulled, 0.49: shaken },
+  tightness: [
+    { ratio: 0.99, on: pulled },
+    { ratio: 0.49, on: shaken },
+  ],
   mutants: {
     '(eta*rho)^2*(sqrt(zeta2) + sqrt(sigma2))^2/(1 - q^2)': {
       counterexample: pulled,

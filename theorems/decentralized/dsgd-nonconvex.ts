@@ -40,7 +40,7 @@ export default theorem({
     'The average iterate takes SGD steps whose bias is bounded by the consensus error. Gossip contracts that error, ' +
     'and noise and heterogeneity increase it by $O(\\eta^2)$. Sum the descent lemma over the iterations.',
   testRanges: { T: '1..6' },
-  tightness: { 0.49: noiseless() },
+  tightness: { ratio: 0.49, on: noiseless() },
   mutants: {
     'Delta/(eta*k) + 2*eta*L*sigma2/n + drift': { counterexample: noiseless(), reason: 'divides the first term by 4' },
     '4*Delta/(eta*k) + drift': {

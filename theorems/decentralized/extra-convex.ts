@@ -55,7 +55,7 @@ export default theorem({
         derived:
           'By smoothness and convexity, the gap at the average is at most the mean of <∇f_i(x_i) - ∇f_i(x*), x_i - x*> + L |x_i - x|^2. The decrease of the potential in the first claim bounds both terms.',
       },
-      tightness: { 0.47: on(identicalNodes(), { eta: '0.04*(5 + 3*lambdaMin)/(4*L)', T: 80 }) },
+      tightness: { ratio: 0.47, on: on(identicalNodes(), { eta: '0.04*(5 + 3*lambdaMin)/(4*L)', T: 80 }) },
       mutants: { 'max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k^2': 'claims the rate O(1/k^2)' },
     },
     disagreement: {
@@ -73,7 +73,10 @@ export default theorem({
       claim: 'errors <= L*V/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k) when k >= 1',
       summary: 'the local gradients converge for all step sizes below the stability limit',
       provenance: { conjectured: 'the constants' },
-      tightness: { 0.9: on(identicalNodes(), pair({ weight: 0.1 }), { eta: '0.02*(5 + 3*lambdaMin)/(4*L)', T: 400 }) },
+      tightness: {
+        ratio: 0.9,
+        on: on(identicalNodes(), pair({ weight: 0.1 }), { eta: '0.02*(5 + 3*lambdaMin)/(4*L)', T: 400 }),
+      },
       mutants: {
         'L*D^2/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k)': {
           counterexample: on(heterogeneousNodes(), { eta: '0.5*(5 + 3*lambdaMin)/(4*L)', T: 4 }),

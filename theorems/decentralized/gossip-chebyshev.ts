@@ -35,7 +35,7 @@ export default theorem({
     'After $k$ rounds the disagreement is a polynomial of the network times the first one. Of those with the value ' +
     '1 at 1, Chebyshev’s is the smallest on $[-\\rho, \\rho]$.',
 
-  attainedAt: [slowestRingMode(8, 3), slowestRingMode(9, 20)],
+  tightness: { ratio: 1, on: [slowestRingMode(8, 3), slowestRingMode(9, 20)] },
   mutants: {
     'q^k*consensus0': 'omits the factor 2/(1 + q^(2k))',
     '2*q^k/(1 + q^k)*consensus0': 'replaces q^(2k) by q^k in the denominator',

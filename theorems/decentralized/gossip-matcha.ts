@@ -65,7 +65,7 @@ export default theorem({
         derived:
           'Subtract J from the second claim and apply the triangle inequality; the first term is (I - alpha A - J)^2, which has norm r^2.',
       },
-      attainedAt: ringOfFive(1),
+      tightness: { ratio: 1, on: ringOfFive(1) },
       mutants: { 'r^2': 'omits the variance term' },
     },
     exact: {

@@ -54,7 +54,7 @@ export default theorem({
     all: {
       claim: 'rate <= 1 - 2/(1 + m)',
       provenance: { published: 'ying2021' },
-      attainedAt: exponentialGraph({ n: 12 }),
+      tightness: { ratio: 1, on: exponentialGraph({ n: 12 }) },
       mutants: { '1 - 2.5/(1 + m)': 'claims a spectral gap that is 25% larger' },
     },
   },

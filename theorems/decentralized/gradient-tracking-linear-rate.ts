@@ -32,7 +32,8 @@ export default theorem({
 
   testRanges: { T: '1..40' },
   tightness: {
-    0.85: on(
+    ratio: 0.85,
+    on: on(
       tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[0], [0]], minimizer: [0], start: [1] }),
       pair({ weight: 0.5 }),
       { eta: '(1 - rho)^2*sqrt(mu/L)/(5*L)', T: 1 },

@@ -45,14 +45,14 @@ export default theorem({
         derived:
           'Let w be the error after the gradient step, and u the error of the correction term. In an eigendirection of (I - W)/2 with eigenvalue b > 0, x+ = (1 - b)(w - u) and u+ = b w + (1 - b) u, so x^2 + u^2 (1 - b)/b becomes (1 - b)(w^2 + u^2 (1 - b)/b), with 1 - b <= (1 + rho)/2. For b = 0, x+ = w. By cocoercivity |w|^2 <= (1 - eta mu (2 - eta L))|x|^2, and the potential starts below n V.',
       },
-      attainedAt: identicalNodes(),
+      tightness: { ratio: 1, on: identicalNodes() },
     },
     sharp: {
       claim: 'error <= max((1 - eta*mu)^2, (1 - eta*L)^2, (1 + rho)/2)^k*V',
       assumes: ['strongly-convex(mu)@each'],
       summary: 'with the exact contraction factor of a gradient step',
       provenance: { derived: 'As the first claim, with the exact contraction factor of a gradient step.' },
-      attainedAt: identicalNodes(),
+      tightness: { ratio: 1, on: identicalNodes() },
       mutants: {
         '(1 - eta*mu)^(2*k)*V': {
           counterexample: heterogeneousNodes(),
@@ -72,7 +72,7 @@ export default theorem({
         derived:
           'By cocoercivity, the potential of the first claim decreases by eta (2/L - eta) times the squared error of the gradients. Sum over the iterations.',
       },
-      tightness: { 0.9: on(identicalNodes(), { eta: '1.9/L', T: 40 }) },
+      tightness: { ratio: 0.9, on: on(identicalNodes(), { eta: '1.9/L', T: 40 }) },
       mutants: {
         'D^2/(eta*(2/L - eta)*k)': {
           counterexample: on(heterogeneousNodes(), { eta: '1/L', T: 4 }),

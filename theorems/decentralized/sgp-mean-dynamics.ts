@@ -63,7 +63,7 @@ export default theorem({
     'of which $j$ rounds leave $\\rho^{\\lfloor j/B\\rfloor}$. These fractions add up to $B/(1 - \\rho) - 1$. ' +
     'Dropping the weights costs another $\\sqrt{\\delta}$.',
 
-  attainedAt: slowestRingMode(),
+  tightness: { ratio: 1, on: slowestRingMode() },
   mutants: {
     'eta*G*rho/delta': 'counts only the error of the last iteration',
     'eta*G*(B/(1 - rho) - 1)': 'assumes that the push-sum weights stay 1',

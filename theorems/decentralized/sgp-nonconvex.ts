@@ -84,7 +84,7 @@ export default theorem({
     'that into the descent lemma.',
 
   testRanges: { M: '1..4', T: '1..4', eta: '[0.01/L, 1/L]', sigma: '[0, 2*G]' },
-  tightness: { 0.4: identicalNodes(1.5, 0.2, 0, 10) },
+  tightness: { ratio: 0.4, on: identicalNodes(1.5, 0.2, 0, 10) },
   mutants: {
     'Delta/(2*eta*T) + eta*L*sigma^2/M + (eta*L*S/delta)^2*(G^2 + sigma^2)': 'a quarter of the first term',
     '2*Delta/(eta*T) + (eta*L*S/delta)^2*(G^2 + sigma^2)': {

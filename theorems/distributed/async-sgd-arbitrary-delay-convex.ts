@@ -38,7 +38,7 @@ export default theorem({
     '$M - 1$ steps apart.',
 
   testRanges: { T: '1..18', M: '1..6', eta: '[0.02*D/G, 5*D/G]' },
-  tightness: { 0.9: absoluteValue(1, 0.1, 10) },
+  tightness: { ratio: 0.9, on: absoluteValue(1, 0.1, 10) },
   mutants: {
     'D^2/(2*eta*k) + eta*G^2/2': {
       counterexample: on(absoluteValue(0.5, 2, 18), roundRobin()),

@@ -23,7 +23,7 @@ export default theorem({
     rate: {
       claim: 'E[meanGradSquared] <= 2*Delta/(M*eta*k) + eta*L*sigma2*(1 + 2*L*M*tau*eta) when k >= 1',
       provenance: { published: 'lian2015, Theorem 1', versionRead: 'NeurIPS 2015' },
-      attainedAt: parabola(1, 0, { tau: 0, M: 2, T: 1 }),
+      tightness: { ratio: 1, on: parabola(1, 0, { tau: 0, M: 2, T: 1 }) },
       mutants: {
         '2*Delta/(M*eta*k) + eta*L*sigma2*(1 + 2*L*M*tau*eta)/M': {
           counterexample: parabola(0.01, 1, { tau: 0, M: 2, T: 4 }),

@@ -45,7 +45,7 @@ export default theorem({
         derived:
           'In each coordinate, a fraction p >= (ceil(n/2) - f)/(n - f) of the honest values is at or above the median, and likewise below. By Cantelli’s inequality the squared error is at most their variance times (1 - p)/p <= floor(n/2)/(ceil(n/2) - f). Sum over the coordinates.',
       },
-      attainedAt: [worstCaseAttack(9, 2), worstCaseAttack(11, 5), worstCaseAttack(5, 1)],
+      tightness: { ratio: 1, on: [worstCaseAttack(9, 2), worstCaseAttack(11, 5), worstCaseAttack(5, 1)] },
       mutants: {
         sigma: 'omits the dependence on the number of attackers',
         'sigma*sqrt(f/(n - 2*f))': 'uses the factor of the trimmed mean, which vanishes without attackers',
@@ -57,7 +57,7 @@ export default theorem({
       provenance: {
         derived: 'The derivation of the claim `odd` holds for every n, and floor(n/2)/(ceil(n/2) - f) <= n/(n - 2 f).',
       },
-      tightness: { 0.9: worstCaseAttack(11, 0) },
+      tightness: { ratio: 0.9, on: worstCaseAttack(11, 0) },
       mutants: {
         'sigma*sqrt(n/(n - f))': {
           counterexample: worstCaseAttack(11, 5),

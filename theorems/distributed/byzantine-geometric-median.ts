@@ -56,7 +56,7 @@ export default theorem({
     '$\\|m - z\\| - 2\\|g_i - z\\|$, each attacker takes away at most $\\|m - z\\|$. The total is at most ' +
     '$\\epsilon$.',
 
-  attainedAt: tiedMedian,
+  tightness: { ratio: 1, on: tiedMedian },
   mutants: {
     '(sum_i |g_i - z| + eps)/(h - f)': 'omits the factor 2',
     '(2*sum_i |g_i - z| + eps)/h': 'replaces h - f by h, which ignores the attackers',

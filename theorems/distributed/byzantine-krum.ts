@@ -49,7 +49,7 @@ export default theorem({
     'An honest vector has enough honest neighbors, so its score is at most $(n - f - 2)D^2$. Among the neighbors of ' +
     'an attacker at least $n - 2f - 1$ are honest. To win it must be near one of them.',
 
-  attainedAt: attackOnSimplex,
+  tightness: { ratio: 1, on: attackOnSimplex },
   mutants: {
     D: 'claims that the error is at most the diameter of the honest vectors',
     '0': 'claims that Krum always selects an honest vector',

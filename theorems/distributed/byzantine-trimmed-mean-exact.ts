@@ -41,7 +41,7 @@ export default theorem({
     'In each coordinate the result lies between the means of the $n - 2f$ least and of the $n - 2f$ largest honest ' +
     'values. The mean of $m$ of $N$ numbers is off theirs by at most $\\sqrt{(N - m)/m}$ standard deviations.',
 
-  attainedAt: [worstCaseAttack(3, 1), worstCaseAttack(9, 3), worstCaseAttack(10, 2)],
+  tightness: { ratio: 1, on: [worstCaseAttack(3, 1), worstCaseAttack(9, 3), worstCaseAttack(10, 2)] },
   mutants: {
     'f/n*mean_{i<=h} |x_i - mu|^2': 'replaces n - 2f by n in the denominator',
     'f/(n - f)*mean_{i<=h} |x_i - mu|^2': 'replaces n - 2f by n - f in the denominator',

@@ -53,7 +53,7 @@ export default theorem({
       claim: 'rate >= tau/(tau + 1) when tau >= 1',
       provenance: { conjectured: true },
       summary: 'no step size contracts faster: a factor e takes more than tau steps',
-      attainedAt: [optimalStepSize(1), optimalStepSize(5)],
+      tightness: { ratio: 1, on: [optimalStepSize(1), optimalStepSize(5)] },
       mutants: {
         '1.02*tau/(tau + 1)': 'raises the lower bound by 2%',
         'exp(-1/(tau + 1))': 'replaces tau/(tau + 1) by its approximation exp(-1/(tau + 1))',

@@ -29,7 +29,7 @@ export default theorem({
     'is independent, and adds $\\tau\\eta^2\\sigma^2$.',
 
   testRanges: { T: '1..40', tau: '0..6' },
-  attainedAt: on(parabola(1, 0, 1, 1), exact()),
+  tightness: { ratio: 1, on: on(parabola(1, 0, 1, 1), exact()) },
   mutants: {
     'Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau)': 'half of the first term',
     '2*Delta/(eta*k) + eta*L*sigma2': {

@@ -24,7 +24,7 @@ export default theorem({
     'Their noise is independent of their gradients, and adds $(M - 1)\\eta^2\\sigma^2$ to it. Weight the iterations ' +
     'by powers of $1 - \\eta\\mu$, which change by less than a factor 2 in a round, so that the decrease from each ' +
     'delayed gradient absorbs its share of these distances. Then apply the PL inequality.',
-  attainedAt: noisy(1, 1),
+  tightness: { ratio: 1, on: noisy(1, 1) },
   mutants: {
     '(1 - eta*mu)^k*Delta': 'omits the noise floor',
     '(1 - mu/L)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)':

@@ -33,7 +33,7 @@ export default theorem({
     '$k$. These stay within $R$.',
 
   testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.9]' },
-  tightness: { 0.7: longNoisyRun() },
+  tightness: { ratio: 0.7, on: longNoisyRun() },
   mutants: {
     '(sqrt(sigma2/k)/p + C/k)^2': {
       counterexample: longNoisyRun(),

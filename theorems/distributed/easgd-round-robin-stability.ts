@@ -26,7 +26,7 @@ export default theorem({
     safe: {
       claim: 'rate <= 1 when alpha <= limit',
       provenance: { published: 'zhang2015' },
-      attainedAt: [scalarQuadratic(3, 1, 1), scalarQuadratic(5, 0.1, 1)],
+      tightness: { ratio: 1, on: [scalarQuadratic(3, 1, 1), scalarQuadratic(5, 0.1, 1)] },
       mutants: {
         'when alpha < 1': 'claims stability for every moving rate below 1',
         'when alpha < 2 - eta*h': 'uses the stability limit of a worker whose center is fixed',

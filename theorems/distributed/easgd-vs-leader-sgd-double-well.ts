@@ -34,7 +34,10 @@ export default theorem({
         derived:
           'Write u = m + s and v = m - s, and minimize over c. Then F >= (s^2 - 1)^2/2 + rho s^2 + m^2 (3 s^2 - 1). The last term is nonnegative in the region, and the minimum of the others is rho - rho^2/2.',
       },
-      attainedAt: [0.19, 0.64].map((rho) => on({ rho, u: Math.sqrt(1 - rho), v: -Math.sqrt(1 - rho), c: 0 })),
+      tightness: {
+        ratio: 1,
+        on: [0.19, 0.64].map((rho) => on({ rho, u: Math.sqrt(1 - rho), v: -Math.sqrt(1 - rho), c: 0 })),
+      },
       mutants: {
         'when abs(u - v) >= 1': {
           counterexample: on({ rho: 0.75, u: 1, v: 0, c: 0.5 }),
@@ -46,7 +49,7 @@ export default theorem({
       claim: 'g*(v - 1) >= (rho - 1/4)*(v - 1)^2',
       summary: 'for rho > 1/4, a leader at a minimum attracts the other worker from everywhere',
       provenance: { derived: 'g (v - 1) = (v - 1)^2 (v (v + 1) + rho), and v (v + 1) >= -1/4.' },
-      attainedAt: on({ rho: 0.5, u: 1, v: -0.5, c: 0 }),
+      tightness: { ratio: 1, on: on({ rho: 0.5, u: 1, v: -0.5, c: 0 }) },
       mutants: {
         '0': {
           counterexample: on({ rho: 0.2, u: 1, v: -0.5, c: 0 }),

@@ -44,7 +44,7 @@ export default theorem({
         derived:
           'A local step contracts by 1 - eta mu, so a round contracts by q, and it suffices that a round from x* ends within `drift` of x*. Local steps do not get longer, so after t of them e_i = x_i - x* has a norm of at most t eta |∇f_i(x*)|. With c = (L + mu)/2, ∇f_i(x_i) is within (L - mu) |e_i|/2 of ∇f_i(x*) + c e_i. The ∇f_i(x*) have the mean 0 and |1 - eta c| <= 1, so the next step adds at most t eta^2 (L - mu) sqrt(sigma2)/2 to |mean_i e_i|. Sum over t < H.',
       },
-      attainedAt: twoClients(1, 0, 2, 1),
+      tightness: { ratio: 1, on: twoClients(1, 0, 2, 1) },
       mutants: {
         'q^k*D': 'omits the client drift, and so claims convergence to the minimizer',
         'q^k*D + drift': 'counts only the client drift of one round',

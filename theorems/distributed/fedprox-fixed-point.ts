@@ -55,7 +55,7 @@ export default theorem({
           'variance-at-minimizer': `${now}*${next}*(${radius}/rho)^2`,
         },
       },
-      tightness: { 0.99: twoClients(100, 1) },
+      tightness: { ratio: 0.99, on: twoClients(100, 1) },
       mutants: { 'q^k*D': 'omits the bias, and so claims convergence to the minimizer' },
     },
     settles: {

@@ -36,7 +36,7 @@ export default theorem({
     '$1/(p - 1)$. A round is then a gradient step with such an error. Put that into the descent lemma.',
 
   testRanges: { T: '1..20', H: '1..20', rho: '[3*L, 20*L]' },
-  tightness: { 0.45: on(shiftedQuadratics(3, [0, 0]), { eta: '0.1/rho', H: 1, rho: '20*L', T: 600 }) },
+  tightness: { ratio: 0.45, on: on(shiftedQuadratics(3, [0, 0]), { eta: '0.1/rho', H: 1, rho: '20*L', T: 600 }) },
   mutants: {
     '(Delta/(2*s*k) + 2*r^2*zeta2)/(1 - 2*r^2)': 'a quarter of the first term',
   },

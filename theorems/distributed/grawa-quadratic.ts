@@ -29,7 +29,7 @@ export default theorem({
         derived:
           'Let b bound the mean squared gradient of each worker. By the second claim it also bounds that of the center. Gradients are linear in x, so b+ <= ((1 - alpha - eta mu) + alpha)^2 b + (eta L sigma)^2. Unroll the recursion.',
       },
-      attainedAt: noiseless(),
+      tightness: { ratio: 1, on: noiseless() },
       mutants: {
         '(1 - eta*mu)^(2*k)*gradSquared0': { counterexample: on(noisy(), { p: 1 }), reason: 'omits the error floor' },
       },
@@ -41,7 +41,7 @@ export default theorem({
         derived:
           'The gradient is an affine function, so its value at the center is the weighted mean of those of the workers. Apply the triangle inequality.',
       },
-      attainedAt: noiseless(),
+      tightness: { ratio: 1, on: noiseless() },
       mutants: { 'min_i |∇f(x_i)|': { counterexample: noisy(), reason: 'replaces the harmonic mean by the minimum' } },
       without: {
         quadratic: {

@@ -35,7 +35,7 @@ export default theorem({
     'for it.',
 
   testRanges: { T: '1..8', tau: '0..6' },
-  tightness: { 0.99: on(planarQuadratic(), { tau: 0, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }) },
+  tightness: { ratio: 0.99, on: on(planarQuadratic(), { tau: 0, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }) },
   mutants: {
     '2*n*L*Delta/k': {
       counterexample: on(planarQuadratic(), { tau: 6, eta: '1/(L*(1 + sqrt(tau/n) + tau/n))', T: 8 }),

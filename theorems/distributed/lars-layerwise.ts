@@ -38,7 +38,7 @@ export default theorem({
     'layer. Add up over the steps.',
 
   testRanges: { T: '1..40', eta: '[0.001, 1]', R: '[1, 3]', s: '[0.1*sqrt(Delta/C), 30*sqrt(Delta/C)]' },
-  tightness: { 0.99: [identicalLayers(4, 0.05, 0.1, 120), identicalLayers(1, 2.05, 0.1, 20)] },
+  tightness: { ratio: 0.99, on: [identicalLayers(4, 0.05, 0.1, 120), identicalLayers(1, 2.05, 0.1, 20)] },
   mutants: {
     'Delta/(eta*s*k) + eta*s*R^2*C/8 + noise': 'a quarter of the second term',
     'Delta/(eta*s*k) + eta*s*R^2*C/4 + noise': 'half the second term',

@@ -32,7 +32,7 @@ export default theorem({
     'remainder is the recursion of SGD.',
 
   testRanges: { T: '1..8', p: '1..4' },
-  tightness: { 0.6: singleWorker(1, 12) },
+  tightness: { ratio: 0.6, on: singleWorker(1, 12) },
   mutants: {
     '(1 - eta*mu)^k*Delta': 'omits the error floor',
     '(1 - eta*mu)^k*Delta + eta*kappa*sigma2/4': 'half the noise floor',

@@ -31,13 +31,13 @@ export default theorem({
           'bounded-variance(k - 1)': 'L*eta^2/2',
         },
       },
-      tightness: { 0.97: parabola(0, 0.02, 1) },
+      tightness: { ratio: 0.97, on: parabola(0, 0.02, 1) },
     },
     unrolled: {
       claim: 'E[gap] <= q^k*Delta + (1 - q^k)*(lambda*(f(z) - f*) + eta*L*sigma2/2)/(mu + lambda)',
       summary: 'a fixed leader improves the rate, and adds its own gap to the floor',
       provenance: { derived: 'Unroll the first claim for a fixed leader.' },
-      tightness: { 0.97: parabola(0, 0.02, 1) },
+      tightness: { ratio: 0.97, on: parabola(0, 0.02, 1) },
       mutants: {
         'q^k*Delta + (1 - q^k)*eta*L*sigma2/(2*(mu + lambda))': {
           counterexample: parabola(-1, 1, 1),

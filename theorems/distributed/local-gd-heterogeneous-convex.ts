@@ -33,7 +33,7 @@ export default theorem({
       claim: 'meanGap <= D^2/(2*eta*k) + drift when k >= 1 and mod(k, H) == 0',
       summary: 'smaller constants, for step sizes up to 1/(L H); the drift vanishes for H = 1',
       provenance: { conjectured: 'the constants' },
-      attainedAt: identicalClients(1),
+      tightness: { ratio: 1, on: identicalClients(1) },
       mutants: {
         'D^2/(2*eta*k)': { counterexample: heterogeneousClients(60, 6), reason: 'omits the client drift' },
         'D^2/(4*eta*k) + drift': 'half of the first term',

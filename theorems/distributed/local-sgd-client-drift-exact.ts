@@ -36,7 +36,7 @@ export default theorem({
           'Gradient steps are nonexpansive, and independent noise adds at most (1 - 1/M) eta^2 sigma^2 per step.',
       },
       summary: 'on any convex function',
-      attainedAt: on(threeWorkers, { T: 1 }),
+      tightness: { ratio: 1, on: on(threeWorkers, { T: 1 }) },
       mutants: { '(1 - 1/M)*eta^2*sigma2': 'omits the growth with the number j of local steps' },
     },
     exact: {

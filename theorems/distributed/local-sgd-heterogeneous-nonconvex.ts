@@ -59,7 +59,7 @@ export default theorem({
         derived:
           'Let a_t be the root mean square distance of the workers from their mean, t steps after a round. Then a_t <= eta sqrt(H - 1) sigma + eta sum_{s<t} (L a_s + zeta), so (L a_t)^2 <= drift by Gronwall’s inequality. The mean takes SGD steps with variance sigma^2/n and squared bias at most (L a_t)^2. Sum the descent lemma.',
       },
-      tightness: { 0.45: on(bowls(3, [0, 0]), noiseless(), { eta: '0.5/L', H: 1, T: 2 }) },
+      tightness: { ratio: 0.45, on: on(bowls(3, [0, 0]), noiseless(), { eta: '0.5/L', H: 1, T: 2 }) },
       mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/n + drift': 'a quarter of the first term',
         '2*Delta/(eta*k) + eta*L*sigma2/(4*n) + drift': {

@@ -66,8 +66,10 @@ export default theorem({
         step: STEP,
         conclusion: { scale: '2*eta*k' },
       },
-      attainedAt: parabola(10, 1, 1, 0.001),
-      tightness: { 0.97: parabola(0.001, 1, 60, 1) },
+      tightness: [
+        { ratio: 1, on: parabola(10, 1, 1, 0.001) },
+        { ratio: 0.97, on: parabola(0.001, 1, 60, 1) },
+      ],
       mutants: {
         'D^2/(2*eta*k) + eta*sigma2/(2*M)': {
           counterexample: on(lopsidedSquare({ curvature: 1, low: 0.05, start: [0] }), gaussian({ sigma2: 1 }), {

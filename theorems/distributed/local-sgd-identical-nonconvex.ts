@@ -44,12 +44,15 @@ export default theorem({
         step: { invariant: `1 - 1/${LEFT}`, round: `1/${LEFT}`, ...DESCENT, 'bounded-variance': 'L*eta^2/(2*M)' },
         conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
       },
-      attainedAt: on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
-        eta: '1/(L*H)',
-        H: 1,
-        M: 1,
-        T: 4,
-      }),
+      tightness: {
+        ratio: 1,
+        on: on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), {
+          eta: '1/(L*H)',
+          H: 1,
+          M: 1,
+          T: 4,
+        }),
+      },
     },
     rate: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + drift when k >= 1',
@@ -59,10 +62,16 @@ export default theorem({
         derived:
           'By the descent lemma, E f(x+) <= E f(x) - eta/2 (|∇f(x)|^2 + (1 - eta L) a - L^2 V) + eta^2 L sigma^2/(2 M), where a is the mean squared gradient of the workers and V their mean squared distance from x. After j local steps, V <= 2 eta^2 j ((1 - 1/M) sigma^2 + the sum of a over these steps). In the sum over a round the a drop out, because (eta L)^2 H (H - 1) <= 1 - eta L.',
       },
-      tightness: {
-        0.45: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { eta: '1/(L*H)', H: 1, M: 1, T: 95 }),
-        0.74: on(quadratic({ spectrum: [1], start: [0] }), rademacher({ B: 1 }), { eta: '1/(L*H)', H: 1, M: 2, T: 4 }),
-      },
+      tightness: [
+        {
+          ratio: 0.45,
+          on: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { eta: '1/(L*H)', H: 1, M: 1, T: 95 }),
+        },
+        {
+          ratio: 0.74,
+          on: on(quadratic({ spectrum: [1], start: [0] }), rademacher({ B: 1 }), { eta: '1/(L*H)', H: 1, M: 2, T: 4 }),
+        },
+      ],
       mutants: {
         'Delta/(2*eta*k) + eta*L*sigma2/M + drift': 'divides the term of the initial gap by 4',
         '2*Delta/(eta*k) + eta*L*sigma2/(4*M) + drift': 'divides the noise term eta*L*sigma2/M by 4',
@@ -87,7 +96,7 @@ export default theorem({
         derived:
           'A gradient step stretches distances by at most 1 + eta L, and the independent noise adds (1 - 1/M) eta^2 sigma^2. Unroll this from the last round.',
       },
-      attainedAt: atMaximum(),
+      tightness: { ratio: 1, on: atMaximum() },
       mutants: {
         '(1 - 1/M)*eta^2*sigma2*mod(k, H)': {
           counterexample: atMaximum(),

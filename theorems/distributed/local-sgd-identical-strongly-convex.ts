@@ -37,7 +37,7 @@ export default theorem({
     error: {
       claim: 'E[distSquared] <= q^k*D^2 + (1 - q^k)*eta*sigma2/m*(1/M + eta*L*(H - 1)*(1 - 1/M))',
       provenance: { conjectured: true },
-      tightness: { 0.98: [noisyQuadratic(1, 3, 1), noisyQuadratic(0, 8, 1)] },
+      tightness: { ratio: 0.98, on: [noisyQuadratic(1, 3, 1), noisyQuadratic(0, 8, 1)] },
       mutants: {
         'q^k*D^2 + (1 - q^k)*eta*sigma2/(m*M)': {
           counterexample: asymmetricQuadratic,

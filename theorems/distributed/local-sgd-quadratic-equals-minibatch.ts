@@ -33,7 +33,7 @@ export default theorem({
         derived:
           'Gradients are affine, so the average of the workers follows SGD with variance sigma^2/M. Apply distributed/minibatch-sgd-convex.',
       },
-      tightness: { 0.9: noisyQuadratic(0, 1, 12, 12) },
+      tightness: { ratio: 0.9, on: noisyQuadratic(0, 1, 12, 12) },
       mutants: { 'D^2/(2*eta*k) + eta*sigma2/(2*M*H)': 'divides the noise term also by the number H of local steps' },
     },
     exact: {

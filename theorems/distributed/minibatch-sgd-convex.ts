@@ -40,8 +40,10 @@ export default theorem({
       conclusion: { scale: '2*eta*(2 - eta*L)*k' },
     },
   ],
-  attainedAt: noisyQuadratic(10, 1, 1, 0.001),
-  tightness: { 0.97: [noisyQuadratic(1e-3, 1, 60, 1), noisyQuadratic(1e-3, 1, 60, 1, 4)] },
+  tightness: [
+    { ratio: 1, on: noisyQuadratic(10, 1, 1, 0.001) },
+    { ratio: 0.97, on: [noisyQuadratic(1e-3, 1, 60, 1), noisyQuadratic(1e-3, 1, 60, 1, 4)] },
+  ],
   mutants: {
     'D^2/(4*eta*k) + eta*sigma2/(2*M*b)': 'half of the first term',
     'D^2/(2*eta*k) + eta*sigma2/(4*M*b)': 'half the noise term',

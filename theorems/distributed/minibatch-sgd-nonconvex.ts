@@ -28,7 +28,7 @@ export default theorem({
     step: { 'descent(x, x+)': '1', 'bounded-variance': 'L*eta^2/(2*M*b)' },
     conclusion: { scale: 'eta*(1 - eta*L/2)*k', 'bounded-below(x)': '1' },
   },
-  tightness: { 0.98: [noisyQuadratic(1, 120, 1), noisyQuadratic(1, 1, 0.001)] },
+  tightness: { ratio: 0.98, on: [noisyQuadratic(1, 120, 1), noisyQuadratic(1, 1, 0.001)] },
   mutants: {
     '(Delta/(eta*k) + noise)/(2 - eta*L)': 'half the first term',
     '(2*Delta/(eta*k) + noise/2)/(2 - eta*L)': 'half the noise term',

@@ -55,7 +55,10 @@ export default theorem({
           },
         ],
       },
-      attainedAt: [on(twoWorkers(1, 0, 1), { h: 1, m: 2, T: 1 }), on(twoWorkers(1, 1, 0), { h: 1.9, m: 1, T: 1 })],
+      tightness: {
+        ratio: 1,
+        on: [on(twoWorkers(1, 0, 1), { h: 1, m: 2, T: 1 }), on(twoWorkers(1, 1, 0), { h: 1.9, m: 1, T: 1 })],
+      },
       mutants: {
         'max((1 - eta*mu)^2, (1 - eta*L)^2, 1 - p)^k*Psi0': 'replaces p^2 by the communication probability p',
         '(1 - p^2)^k*Psi0': 'omits the contraction factors of the gradient steps',

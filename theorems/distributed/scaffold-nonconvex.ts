@@ -34,7 +34,7 @@ export default theorem({
     '$R^2 \\le 2\\Delta/(\\eta Hk) + (q R + N)^2$, and the last square is at most $q R^2 + N^2/(1 - q)$.',
 
   testRanges: { T: '1..8', H: '1..10' },
-  tightness: { 0.5: on(shiftedQuadratics([0, 0]), noiseless(), { eta: '0.1/(L*H)', H: 1, T: 60 }) },
+  tightness: { ratio: 0.5, on: on(shiftedQuadratics([0, 0]), noiseless(), { eta: '0.1/(L*H)', H: 1, T: 60 }) },
   mutants: {
     'Delta/(2*(1 - q)*eta*H*k) + N^2/(1 - q)^2': 'a quarter of the first term',
     '2*Delta/((1 - q)*eta*H*k)': {

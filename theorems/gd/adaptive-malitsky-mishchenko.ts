@@ -41,7 +41,7 @@ export default theorem({
           'Let a = |x - x-| and b = |x+ - x|. Then 2 b^2 = 2 s+ <∇f(x) - ∇f(x-), x - x+> + 2 s+ r+ <∇f(x), x- - x>, which is at most (a^2 + b^2)/2 + 2 s+ r+ (f(x-) - f(x)) by the step size rule and convexity. Add |x+ - x*|^2 <= |x - x*|^2 - 2 s+ (f(x) - f*) + b^2. So V = |x - x*|^2 + a^2/2 satisfies V+ + 2 s+ (1 + r+)(f(x) - f*) <= V + 2 s+ r+ (f(x-) - f*), and the first step gives V_1 + 2 eta Delta <= R. In the sum of these inequalities the gaps have nonnegative weights, as s+ r+ <= s (1 + r), and the weights add up to twice the sum of the step sizes.',
       },
       summary: 'by the sum of the steps taken',
-      tightness: { 0.8: almostLinearHuber(81, 1) },
+      tightness: { ratio: 0.8, on: almostLinearHuber(81, 1) },
       mutants: { 'R/(4*sum_{j<k} s_{j+1})': 'half the bound' },
     },
   },

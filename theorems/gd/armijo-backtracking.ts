@@ -31,7 +31,7 @@ export default theorem({
         derived:
           'By the claim `accepted`, each step decreases f by at least c m |∇f(x)|^2, where m is the smallest step size. Sum over the iterations.',
       },
-      tightness: { 0.9: almostLinearHuber() },
+      tightness: { ratio: 0.9, on: almostLinearHuber() },
       mutants: {
         'Delta / (c*s*k)': 'uses the first trial step size in place of the accepted one',
         'Delta / (c*shortest*k^2)': 'claims the rate O(1/k^2)',
@@ -44,7 +44,10 @@ export default theorem({
         derived:
           'By the descent lemma, every step size up to 2 (1 - c)/L passes the test. So either s is accepted, or the previous trial, which is the accepted step size divided by b, was larger than that.',
       },
-      attainedAt: [firstTrialRejected(0.9), firstTrialRejected(0.1), firstTrialRejected(0.5, 0.8), almostLinearHuber()],
+      tightness: {
+        ratio: 1,
+        on: [firstTrialRejected(0.9), firstTrialRejected(0.1), firstTrialRejected(0.5, 0.8), almostLinearHuber()],
+      },
       mutants: {
         'min(s, 2*(1 - c)/L)': 'omits the backtracking factor b',
         'min(s, 2*b*c/L)': 'replaces 1 - c by c',

@@ -63,7 +63,7 @@ export default theorem({
         derived:
           'Let u and v be the norms of the parts of x - y along the negative and the other eigenvalues of H. Suppose that v <= u, as at the start. A step gives u+ >= (1 + eta gamma) u - a and v+ <= v + b, where a^2 + b^2 <= 2 (eta L u)^2 by smoothness. Then a + b <= 2 eta L u <= eta gamma u, so v+ <= u+. And a <= sqrt(2) eta L u gives the factor by which u grows.',
       },
-      tightness: { 0.97: opposingCurvature },
+      tightness: { ratio: 0.97, on: opposingCurvature },
       mutants: {
         '(1 + eta*gamma)^k*shift': {
           counterexample: opposingCurvature,

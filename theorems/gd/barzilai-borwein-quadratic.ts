@@ -48,7 +48,7 @@ export default theorem({
       claim: 'max_{i<=d} |g_{k,i}|/F_i <= theta^k',
       summary: 'each eigenvector has its own constant',
       provenance: { published: 'li2021' },
-      attainedAt: fourEigenvalues(1),
+      tightness: { ratio: 1, on: fourEigenvalues(1) },
       mutants: { 'theta^(2*k)': { counterexample: fourEigenvalues(1), reason: 'squares the contraction factor' } },
     },
     rate: {

@@ -39,7 +39,7 @@ export default theorem({
     },
   },
 
-  attainedAt: [on(scalarQuadratic, { T: 3 }), on(worstCaseHuber, { T: 3 })],
+  tightness: { ratio: 1, on: [on(scalarQuadratic, { T: 3 }), on(worstCaseHuber, { T: 3 })] },
   mutants: { 'when k >= 2': 'claims the same bound after two steps' },
   without: {
     'unequal steps': {

@@ -36,7 +36,7 @@ export default theorem({
     },
   },
 
-  attainedAt: [scalarQuadratic, worstCaseHuber(Math.SQRT2 + (3 + Math.sqrt(9 + 8 * Math.SQRT2)) / 4)],
+  tightness: { ratio: 1, on: [scalarQuadratic, worstCaseHuber(Math.SQRT2 + (3 + Math.sqrt(9 + 8 * Math.SQRT2)) / 4)] },
   mutants: { 'when k >= 1': { counterexample: scalarQuadratic, reason: 'claims the same bound after one step' } },
   without: {
     'unequal steps': {

@@ -24,11 +24,14 @@ export default theorem({
         conclusion: { 'interpolation(x-, x*)': '2*eta', 'interpolation(x*, x-)': '2*eta' },
       },
       summary: 'closer by what the gradient promises',
-      attainedAt: [
-        on(scalarQuadratic, { h: 1, T: 1 }),
-        on(scalarQuadratic, { h: 2, T: 5 }),
-        on(huber({ L: 1, kink: 0.1, start: 0.1 }), { h: 0.5, T: 3 }),
-      ],
+      tightness: {
+        ratio: 1,
+        on: [
+          on(scalarQuadratic, { h: 1, T: 1 }),
+          on(scalarQuadratic, { h: 2, T: 5 }),
+          on(huber({ L: 1, kink: 0.1, start: 0.1 }), { h: 0.5, T: 3 }),
+        ],
+      },
       mutants: {
         'distSquared + eta*(4/L - eta)*gradNorm_{k-1}^2 <= distSquared_{k-1}':
           'replaces 2/L by 4/L in the decrease of the squared distance',
@@ -54,7 +57,7 @@ export default theorem({
     gradient: {
       claim: 'gradNorm <= gradNorm_{k-1} when k >= 1',
       proof: { from: 1, history: 1, conclusion: { 'interpolation(x-, x)': '2/eta', 'interpolation(x, x-)': '2/eta' } },
-      attainedAt: on(scalarQuadratic, { h: 2, T: 5 }),
+      tightness: { ratio: 1, on: on(scalarQuadratic, { h: 2, T: 5 }) },
       mutants: { '(1 - h/100)*gradNorm_{k-1}': 'claims a linear rate, which requires strong convexity' },
     },
   },

@@ -26,7 +26,10 @@ export default theorem({
     exact: {
       claim: 'gap <= L*D^2/2 * max(short, long)',
       provenance: { published: 'kim2024' },
-      attainedAt: [...[0.3, 1, 1.5].map((h) => kinked(h, 5)), steep(5, 1.9), steep(3, 1.95), steep(30, 1.99)],
+      tightness: {
+        ratio: 1,
+        on: [...[0.3, 1, 1.5].map((h) => kinked(h, 5)), steep(5, 1.9), steep(3, 1.95), steep(30, 1.99)],
+      },
       mutants: {
         'L*D^2/2 * short': 'the first term alone, for long steps',
         'L*D^2/2 * long': 'the second term alone',
@@ -47,7 +50,7 @@ export default theorem({
         },
         conclusion: { scale: '4*k*h + 2', 'interpolation(x, x*)': '2*h*k + 2' },
       },
-      attainedAt: kinked(1.4, 10),
+      tightness: { ratio: 1, on: kinked(1.4, 10) },
       mutants: {
         'L*D^2 / (4*k*h + 3)': 'constant just below the exact one',
         'when k >= 0': { counterexample: steep(5, 1.9), reason: 'the same for long steps' },

@@ -37,7 +37,7 @@ export default theorem({
         },
       },
       summary: 'for step sizes up to 1/L',
-      attainedAt: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(worstHuber),
+      tightness: { ratio: 1, on: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(worstHuber) },
       mutants: {
         'L*D/(k*h + 2)': 'replaces k h + 1 by k h + 2 in the tight bound',
         'L*D/(k*h + 1)^2': 'claims the accelerated rate O(1/k^2)',
@@ -57,7 +57,7 @@ export default theorem({
       claim: 'gradNorm <= L*D*max(1/(k*h + 1), abs(1 - h)^k)',
       provenance: { conjectured: true },
       summary: 'for all step sizes below 2/L',
-      attainedAt: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic],
+      tightness: { ratio: 1, on: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic] },
       mutants: { 'L*D/(k*h + 1)': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
     fromGap: {
@@ -69,7 +69,7 @@ export default theorem({
         conclusion: { scale: '(2*k*h + 1)/(2*L)', 'interpolation(x*, x)': '1' },
       },
       summary: 'in terms of the initial gap',
-      attainedAt: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(worstHuber),
+      tightness: { ratio: 1, on: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(worstHuber) },
       mutants: {
         '2*L*Delta/(2*k*h + 2)': 'replaces 2 k h + 1 by 2 k h + 2 in the tight bound',
         'L*Delta/(2*k*h + 1)': 'omits the factor 2',
@@ -90,7 +90,7 @@ export default theorem({
       claim: 'gradSquared <= 2*L*Delta*max(1/(2*k*h + 1), (1 - h)^(2*k))',
       provenance: { published: 'rotaru2024' },
       summary: 'in terms of the initial gap, for all step sizes below 2/L',
-      attainedAt: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic],
+      tightness: { ratio: 1, on: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic] },
       mutants: { '2*L*Delta/(2*k*h + 1)': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
   },

@@ -44,7 +44,7 @@ export default theorem({
           'By docs/explanation/derivations.md#cyclic-coordinate-descent a sweep decreases f by at least |∇f(x)|^2/(2 C), and strong convexity gives |∇f(x)|^2 >= 2 mu (f(x) - f*).',
       },
       assumes: ['strongly-convex(mu)'],
-      tightness: { 0.95: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
+      tightness: { ratio: 0.95, on: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
       without: {
         'cyclic updates': {
           method: gradientDescent,
@@ -57,7 +57,7 @@ export default theorem({
       claim: 'gap <= (1 - mu/(n*L))^k * Delta',
       provenance: { derived: 'docs/explanation/derivations.md#cyclic-coordinate-descent' },
       assumes: ['quadratic', 'strongly-convex(mu)'],
-      tightness: { 0.96: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
+      tightness: { ratio: 0.96, on: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
       mutants: {
         '(1 - mu/(n*Lc))^(n*k) * Delta': 'claims the rate of n randomized coordinate steps per cycle',
         '(1 - mu/Lc)^k * Delta': 'replaces n L by the coordinate-wise smoothness constant',

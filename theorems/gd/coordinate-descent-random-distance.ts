@@ -47,7 +47,7 @@ export default theorem({
     ],
   },
 
-  attainedAt: [smallestCurvature, largestCurvature],
+  tightness: { ratio: 1, on: [smallestCurvature, largestCurvature] },
   mutants: {
     'r^k*D^2': 'claims the rate of gradient descent, which updates all coordinates at once',
     '(1 - (1 - (1 - eta*mu)^2)/n)^k*D^2': 'omits the factor (1 - eta L)^2, which dominates for large step sizes',

@@ -26,7 +26,7 @@ export default theorem({
         invariant: 'gap <= (1 - mu/(n*L))^k*Delta',
         step: { invariant: '1 - mu/(n*L)', 'coordinate-descent(x, eta)': '1', 'strongly-convex(x, x*)': 'mu/(n*L)' },
       },
-      attainedAt: smallestCurvature(),
+      tightness: { ratio: 1, on: smallestCurvature() },
       mutants: { '(1 - 0.9*mu/L)^k*Delta': 'omits the factor 1/n from the rate' },
       without: {
         'strongly-convex': {
@@ -47,7 +47,7 @@ export default theorem({
         step: { 'coordinate-descent(x, eta)': '1 + (k + 1)/n', 'convex(x, x*)': '1/n' },
         conclusion: { scale: '1 + k/n' },
       },
-      tightness: { 0.75: coupledCoordinates() },
+      tightness: { ratio: 0.75, on: coupledCoordinates() },
       mutants: { 'n/(3*(n + k))*(L*D^2/2 + Delta)': 'a third of the bound' },
     },
     level: {
@@ -55,7 +55,7 @@ export default theorem({
       assumes: ['sublevel-radius(R)'],
       summary: 'in terms of the radius of the initial sublevel set',
       provenance: { published: 'nesterov2012' },
-      tightness: { 0.49: on(separable(), { T: 6 }) },
+      tightness: { ratio: 0.49, on: on(separable(), { T: 6 }) },
     },
   },
 

@@ -22,7 +22,10 @@ export default theorem({
       summary: 'sufficient decrease',
       provenance: { published: 'nesterov2018, Section 1.2.3' },
       proof: { from: 1, history: 1, conclusion: { 'descent(x-, x)': '1' } },
-      attainedAt: [on(scalarQuadratic(), { eta: '1/L', T: 1 }), on(scalarQuadratic(), { eta: '3/L', T: 2 })],
+      tightness: {
+        ratio: 1,
+        on: [on(scalarQuadratic(), { eta: '1/L', T: 1 }), on(scalarQuadratic(), { eta: '3/L', T: 2 })],
+      },
       mutants: {
         'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/4*gradNorm_{k-1}^2': 'half the curvature term',
         'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + 0.98*eta^2*L/2*gradNorm_{k-1}^2':
@@ -34,7 +37,7 @@ export default theorem({
       claim: 'gap <= gap_{k-1} when k >= 1 and eta <= 2/L',
       provenance: { published: 'nesterov2018, Section 1.2.3' },
       proof: { from: 1, history: 1, conclusion: { 'descent(x-, x)': '1' } },
-      attainedAt: on(scalarQuadratic(), { eta: '2/L', T: 3 }),
+      tightness: { ratio: 1, on: on(scalarQuadratic(), { eta: '2/L', T: 3 }) },
       mutants: {
         'when k >= 1 and eta <= 2.05/L': {
           counterexample: on(scalarQuadratic(), { eta: '2.05/L', T: 1 }),

@@ -34,7 +34,7 @@ export default theorem({
     },
   },
 
-  attainedAt: [zigzag(1), zigzag(10)],
+  tightness: { ratio: 1, on: [zigzag(1), zigzag(10)] },
   mutants: {
     'q^(2*k) * Delta': 'squares the contraction factor',
     '((sqrt(L) - sqrt(mu))/(sqrt(L) + sqrt(mu)))^(2*k) * Delta':

@@ -25,7 +25,10 @@ export default theorem({
     '$D^2/(4t)$ at the time $t = kh/L$.',
 
   // A slope on which half of the way is done at that time.
-  attainedAt: [1, 5].map((T) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { h: 1 / (2 * T), T })),
+  tightness: {
+    ratio: 1,
+    on: [1, 5].map((T) => on(absoluteValues({ weights: [1], center: [0], start: [1] }), { h: 1 / (2 * T), T })),
+  },
   mutants: { 'D^2 / (8*t)': 'half the tight bound', 'D^2 / (4.2*t)': 'replaces the constant 4 by 4.2' },
   without: {
     convex: {

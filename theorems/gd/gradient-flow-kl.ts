@@ -34,7 +34,7 @@ export default theorem({
     'Along the flow the gap decreases at the rate $\\|\\nabla f\\|^2$, by KL at least a multiple of its power ' +
     '$2\\theta$. So its power $1 - 2\\theta$ grows at least linearly in time.',
 
-  attainedAt: quartic,
+  tightness: { ratio: 1, on: quartic },
   mutants: {
     'Delta*(1 + 1.02*(2*theta - 1)*g^2*t/Delta)^(-1/(2*theta - 1))': 'multiplies the time by 1.02',
     'Delta*(1 + (2*theta - 1)*g^2*t/Delta)^(-2/(2*theta - 1))': 'doubles the exponent',

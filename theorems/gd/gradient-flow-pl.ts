@@ -19,7 +19,7 @@ export default theorem({
     gap: {
       claim: 'gap <= Delta*exp(-2*mu*t)',
       provenance: { published: 'polyak1963' },
-      attainedAt: [smallestCurvature(0.2), smallestCurvature(1)],
+      tightness: { ratio: 1, on: [smallestCurvature(0.2), smallestCurvature(1)] },
       mutants: {
         'Delta*exp(-2.02*mu*t)': 'claims a decay rate that is 1% larger',
         'Delta*exp(-4*mu*t)': 'doubles the decay rate',
@@ -35,7 +35,7 @@ export default theorem({
       claim: 'dist <= D*exp(-mu*t)',
       provenance: { conjectured: true },
       assumes: ['strongly-convex(mu)'],
-      attainedAt: smallestCurvature(0.2),
+      tightness: { ratio: 1, on: smallestCurvature(0.2) },
       mutants: { 'D*exp(-2*mu*t)': 'claims the decay rate of the gap for the distance' },
     },
   },

@@ -39,11 +39,14 @@ export default theorem({
     },
   },
 
-  attainedAt: [
-    shortenedGradients(0.05, 1),
-    shortenedGradients(0.01, 0.5),
-    on(quadratic({ spectrum: [1], start: [1] }), absoluteError({ delta: 0.3, kind: 'long' }), { h: 1.7, T: 4 }),
-  ],
+  tightness: {
+    ratio: 1,
+    on: [
+      shortenedGradients(0.05, 1),
+      shortenedGradients(0.01, 0.5),
+      on(quadratic({ spectrum: [1], start: [1] }), absoluteError({ delta: 0.3, kind: 'long' }), { h: 1.7, T: 4 }),
+    ],
+  },
   mutants: {
     'r^k * D': 'omits the term of the gradient errors',
     'r^k * D + eta*delta': 'counts only the gradient error of the last iteration',

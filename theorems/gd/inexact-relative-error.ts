@@ -62,11 +62,10 @@ export default theorem({
     ],
   },
 
-  attainedAt: [0.1, 0.6].flatMap((eps) => [
-    shortenedGradients(eps),
-    lengthenedGradients(eps),
-    shortenedGradients(eps, 0.5),
-  ]),
+  tightness: {
+    ratio: 1,
+    on: [0.1, 0.6].flatMap((eps) => [shortenedGradients(eps), lengthenedGradients(eps), shortenedGradients(eps, 0.5)]),
+  },
   mutants: {
     'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k) * Delta': 'uses the contraction factor of exact gradients',
     'r^(4*k) * Delta': 'squares the contraction factor',

@@ -32,7 +32,7 @@ export default theorem({
     'A step gains $\\|\\nabla f\\|^2/(2L)$, by KL at least a multiple of the gap to the power $2\\theta$. So the ' +
     'gap to the power $1 - 2\\theta$ grows at least linearly.',
 
-  tightness: { 0.8: quartic(1) },
+  tightness: { ratio: 0.8, on: quartic(1) },
   mutants: {
     'Delta*(1 + 6*pace*k)^(-1/(2*theta - 1))': 'claims the bound of iteration 6k',
     'Delta*(1 + pace*k)^(-2/(2*theta - 1))': { counterexample: quartic(100), reason: 'doubles the exponent' },

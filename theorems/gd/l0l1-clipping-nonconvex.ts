@@ -24,7 +24,7 @@ export default theorem({
         derived:
           'One of k steps decreases f by at most Delta/k. By the claim `descent`, its gradient norm satisfies g^2 <= a + b g with a = 2 L0 Delta/k and b = 3 L1 Delta/k. Hence g <= sqrt(a) + b.',
       },
-      attainedAt: scalarQuadratic,
+      tightness: { ratio: 1, on: scalarQuadratic },
       mutants: { 'sqrt(2*L0*Delta/k)': { counterexample: hyperbolicLoss(1), reason: 'omits the term of L1' } },
     },
     descent: {
@@ -34,7 +34,7 @@ export default theorem({
           'Let g = |∇f(x)|, A = L0 + L1 g and B = L0 + 3 L1 g/2. By Grönwall’s inequality the gradient changes by at most A (exp(L1 t) - 1)/L1 over a distance t. The step has the length r = g/B, so with s = L1 r <= 2/3 integration gives f(x+) <= f(x) - g r + A r^2 (exp(s) - 1 - s)/s^2. The last fraction is at most 1/(2 - s), term by term of the power series, and A = B (1 - s/2). This leaves -g r + B r^2/2 = -g^2/(2 B).',
       },
       summary: 'since every step gains',
-      attainedAt: scalarQuadratic,
+      tightness: { ratio: 1, on: scalarQuadratic },
       mutants: {
         'f(x+) - f* + |∇f(x)|^2/(L0 + L1*|∇f(x)|) <= f(x) - f*': 'claims at least twice the decrease per iteration',
       },

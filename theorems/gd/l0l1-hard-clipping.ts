@@ -28,7 +28,7 @@ export default theorem({
     'squared gradient over $L_0$. All gains together are at most the first gap.',
 
   // Down a long straight slope.
-  tightness: { 0.84: on(huber({ L: 1, kink: 0.1, start: 0.9 }), { s: 0.1, T: 80 }) },
+  tightness: { ratio: 0.84, on: on(huber({ L: 1, kink: 0.1, start: 0.9 }), { s: 0.1, T: 80 }) },
   mutants: {
     '0.8*L0*Delta/(c*(k + 1))': '0.8 times the bound',
     'when k >= 0': {

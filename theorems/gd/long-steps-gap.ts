@@ -40,7 +40,7 @@ export default theorem({
     'A pattern is a silver pattern, a long step, and the pattern before, and its proof glues theirs together. The ' +
     'long step makes a quadratic and a linear function equally bad.',
 
-  attainedAt: [...[1, 3, 7, 15].map(scalarQuadratic), worstCaseHuber],
+  tightness: { ratio: 1, on: [...[1, 3, 7, 15].map(scalarQuadratic), worstCaseHuber] },
   mutants: {
     'when k == T': { counterexample: scalarQuadratic(4), reason: 'claims the bound also if T + 1 is not a power of 2' },
   },

@@ -33,7 +33,7 @@ export default theorem({
           'Let v = <∇f(x), x - x*>/|∇f(x)| >= 0. A step changes |x - x*|^2 by eta^2 - 2 eta v, so v <= r at one of the first k iterates, unless a gradient is 0. There y = x* + v ∇f(x)/|∇f(x)| has <∇f(x), y - x> = 0, so f(x) <= f(y) by convexity. And f(y) - f* <= G r.',
       },
       assumes: ['lipschitz(G)'],
-      attainedAt: [4, 25].map((T) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, T })),
+      tightness: { ratio: 1, on: [4, 25].map((T) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, T })) },
       mutants: { 'G*r/2': 'half the bound', 'G*D^2/(2*k*eta)': 'omits the error floor of a constant step size' },
       without: {
         convex: {
@@ -48,7 +48,7 @@ export default theorem({
         derived: 'For the point y in the derivation of the claim `lipschitz`, smoothness gives f(y) - f* <= L r^2/2.',
       },
       assumes: ['smooth(L)'],
-      tightness: { 0.95: oscillatingIterates },
+      tightness: { ratio: 0.95, on: oscillatingIterates },
       mutants: { 'L/2*(r/2)^2': 'replaces r by r/2, which gives a quarter of the bound' },
       without: {
         convex: {

@@ -39,7 +39,7 @@ export default theorem({
           'square(x - x*)': 'L*mu*((L + mu)*stepSize - 2)^2/((L + mu)^2*((L + mu)*stepSize - 1))',
         },
       },
-      attainedAt: [worstCaseQuadratic(0.1, 10), worstCaseQuadratic(0.5, 5)],
+      tightness: { ratio: 1, on: [worstCaseQuadratic(0.1, 10), worstCaseQuadratic(0.5, 5)] },
       mutants: { 'q^(2*k)*D^2': 'squares the contraction factor' },
       without: {
         'strongly-convex': {
@@ -56,7 +56,7 @@ export default theorem({
       claim: 'distSquared <= factor*distSquared_{k-1} when k == 1',
       provenance: { published: 'barre2020, Proposition 1' },
       summary: 'the first step, of the length taken, from any start: so every step',
-      attainedAt: worstCaseQuadratic(0.1, 1),
+      tightness: { ratio: 1, on: worstCaseQuadratic(0.1, 1) },
       mutants: { '(taken*L - 1)*(1 - taken*mu)*distSquared_{k-1}': 'omits the denominator of the contraction factor' },
     },
   },

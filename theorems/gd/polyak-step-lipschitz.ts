@@ -34,7 +34,7 @@ export default theorem({
         },
         conclusion: { scale: 'k' },
       },
-      attainedAt: [nemirovskiFunction(4), nemirovskiFunction(16), nemirovskiFunction(25)],
+      tightness: { ratio: 1, on: [nemirovskiFunction(4), nemirovskiFunction(16), nemirovskiFunction(25)] },
       mutants: {
         'G*D / sqrt(k + 1)': 'claims the bound for k + 1 iterates',
         'G*D / k': 'claims the rate O(1/k) of smooth functions',

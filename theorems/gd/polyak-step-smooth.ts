@@ -38,7 +38,7 @@ export default theorem({
       claim: 'distSquared <= distSquared_{k-1} - (taken + 1/L)*gap_{k-1} when k == 1',
       provenance: { conjectured: true },
       summary: 'the first step, from any start: so every step',
-      attainedAt: [scalarQuadratic, almostLinearHuber],
+      tightness: { ratio: 1, on: [scalarQuadratic, almostLinearHuber] },
       mutants: {
         'distSquared_{k-1} - (2*taken + 1/L)*gap_{k-1}':
           'doubles the step size in the decrease of the squared distance',

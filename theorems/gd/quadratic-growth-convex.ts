@@ -43,7 +43,7 @@ export default theorem({
       claim: 'gradSquared >= mu/2*gap',
       provenance: { published: 'karimi2016, Theorem 2' },
       summary: 'the PL inequality, with a quarter of the constant',
-      tightness: { 0.95: on(huber({ L: 1, kink: 0.001, start: 1 }), { T: 1 }) },
+      tightness: { ratio: 0.95, on: on(huber({ L: 1, kink: 0.001, start: 1 }), { T: 1 }) },
       mutants: { '2*mu*gap': 'claims the PL constant of strongly convex functions, which is four times as large' },
     },
   },

@@ -20,7 +20,7 @@ export default theorem({
     conclusion: { scale: 'gamma*(k - 1) + 1' },
   },
 
-  tightness: { 0.45: on(huber({ L: 1, kink: 1 / 21, start: 1 }), { T: 10 }) },
+  tightness: { ratio: 0.45, on: on(huber({ L: 1, kink: 1 / 21, start: 1 }), { T: 10 }) },
   mutants: {
     '(L*D^2/5 + (1 - gamma)*Delta) / (gamma*(k - 1) + 1)': 'two fifths of the first term',
     'L*D^2 / (2*k^2)': 'claims the rate O(1/k^2)',

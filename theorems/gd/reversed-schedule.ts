@@ -25,7 +25,7 @@ export default theorem({
     exact: {
       claim: 'gradSquared <= 2*L*Delta/r when end',
       provenance: { published: 'grimmer2024' },
-      attainedAt: [1, 3, 7, 15].map(scalarQuadratic),
+      tightness: { ratio: 1, on: [1, 3, 7, 15].map(scalarQuadratic) },
       mutants: {
         'when k >= 1': {
           counterexample: scalarQuadratic(4),
@@ -37,7 +37,7 @@ export default theorem({
       claim: 'r >= 1.65*(k + 1)^log2(1 + sqrt(2)) when end',
       provenance: { conjectured: true },
       summary: 'so that is a rate k^-1.27',
-      tightness: { 0.99: scalarQuadratic(1) },
+      tightness: { ratio: 0.99, on: scalarQuadratic(1) },
       mutants: { '(k + 1)^2': 'claims the accelerated rate O(1/k^2)' },
     },
   },

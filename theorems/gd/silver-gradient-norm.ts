@@ -32,7 +32,7 @@ export default theorem({
     'gives $\\|x_k - x_0\\| \\ge H\\|g_k\\|$; with those to the first, then $f_0 - f_k \\ge H\\|g_k\\|^2$. One more ' +
     'step would gain $\\|g_k\\|^2/2$.',
 
-  attainedAt: [1, 3, 7, 15].map(worstCaseHuber),
+  tightness: { ratio: 1, on: [1, 3, 7, 15].map(worstCaseHuber) },
   mutants: {
     '2*L*Delta/(2*S)': 'omits the term -1 from the denominator',
     '2*L*Delta/(2*S - 1) when k >= 1': {

@@ -58,16 +58,19 @@ export default theorem({
       summary: 'the tight bound',
       provenance: { published: 'grimmer2024composing' },
       // The Huber function whose linear part contains all iterates, and ends at 1/(2 S - 1).
-      attainedAt: [1, 3, 7, 15].map((T) =>
-        on(huber({ L: 1, kink: 1 / (2 * pow(1 + Math.SQRT2, Math.log2(T + 1)) - 1), start: 1 }), { T }),
-      ),
+      tightness: {
+        ratio: 1,
+        on: [1, 3, 7, 15].map((T) =>
+          on(huber({ L: 1, kink: 1 / (2 * pow(1 + Math.SQRT2, Math.log2(T + 1)) - 1), start: 1 }), { T }),
+        ),
+      },
       mutants: { 'L*D^2 / (4*S)': 'omits the term -2 from the denominator' },
     },
     stoppedEarly: {
       claim: 'gap <= (3 - 2*sqrt(2))/2*L*D^2 when k == 2 or k == 4 or k == 8',
       summary: 'one step after the end of a pattern, the tight bound does not decrease with k',
       provenance: { conjectured: true },
-      attainedAt: [2, 4, 8].map(scalarQuadratic),
+      tightness: { ratio: 1, on: [2, 4, 8].map(scalarQuadratic) },
       mutants: {
         'L*D^2/(4*k + 2)': 'claims the tight bound of the constant step size 1/L',
         'L*D^2/(2*k) when k >= 1': 'claims the classical O(1/k) bound at every iteration',

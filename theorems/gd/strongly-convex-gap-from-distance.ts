@@ -31,7 +31,7 @@ export default theorem({
     'with a steep core that the run just fails to reach. That nothing is worse takes a long weighted sum of the ' +
     'inequalities between all points.',
 
-  attainedAt: [worstCaseHuber(0.1, 1, 3), worstCaseHuber(0.3, 0.5, 10), largestCurvature],
+  tightness: { ratio: 1, on: [worstCaseHuber(0.1, 1, 3), worstCaseHuber(0.3, 0.5, 10), largestCurvature] },
   mutants: {
     'mu*D^2/2*(1 - q*h)^(2*k)': 'uses the gap on the quadratic of curvature mu',
     'L*D^2/2*(1 - q*h)^(2*k)': 'uses L/2 times the squared distance on the quadratic of curvature mu',

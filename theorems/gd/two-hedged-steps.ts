@@ -27,7 +27,7 @@ export default theorem({
     'A short step is slow on flat functions and a long one overshoots on steep ones. Convexity keeps a function ' +
     'from being the worst for both in turn.',
 
-  attainedAt: smallestCurvature,
+  tightness: { ratio: 1, on: smallestCurvature },
   mutants: {
     '((L - mu)/(L + mu))^(1.2*k)*D when mod(k, 2) == 0': 'claims 1.2 times the exponent of the best constant step size',
   },

@@ -42,7 +42,7 @@ export default theorem({
     'The threshold is chosen as if the new example had the worst loss. So it is at least the one that all $m$ ' +
     'examples would choose. That one treats them alike, and keeps their mean loss at most $\\alpha$.',
 
-  attainedAt: stepLosses,
+  tightness: { ratio: 1, on: stepLosses },
   mutants: { 'alpha/2': { counterexample: stepLosses, reason: 'claims half the target risk' } },
   without: {
     B: { parameters: { B: '0' }, counterexample: stepLosses, reason: 'omits the correction B/m for the test example' },

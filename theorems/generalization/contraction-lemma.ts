@@ -42,7 +42,7 @@ export default theorem({
     'Take one example at a time. The mean over its sign is a maximum over two models, in which the function enters ' +
     'by the difference of its values. That is at most $G$ times the difference of theirs.',
 
-  attainedAt: linearContraction,
+  tightness: { ratio: 1, on: linearContraction },
   mutants: {
     'G^2*E[max_h sum_i sigma_i*a_hi]': { counterexample: linearContraction, reason: 'squares the Lipschitz constant' },
     'E[max_h |sum_i sigma_i*phi(a_hi)|] <= G*E[max_h |sum_i sigma_i*a_hi|]': {

@@ -40,7 +40,7 @@ export default theorem({
     'ahead is an explicit sum, over the positions where it last does. Massart bounds it by that for a Brownian ' +
     'bridge, $e^{-2nt^2}$, wherever this is at most 1/2. Add the two sides.',
 
-  tightness: { 0.91: on(thresholds({}), { n: 50, t: 0.12 }) },
+  tightness: { ratio: 0.91, on: on(thresholds({}), { n: 50, t: 0.12 }) },
   mutants: {
     'exp(-2*n*t^2)': 'omits the factor 2 of the two-sided bound',
     '2*exp(-2.2*n*t^2)': 'replaces 2 by 2.2 in the exponent',

@@ -80,7 +80,7 @@ export default theorem({
     'A layer does best by spending all its norm on one unit, and the contraction lemma removes that unit at a ' +
     'factor 2. Done inside an exponential, these factors end up under a logarithm and a square root.',
 
-  tightness: { 0.37: identicalPoints(1, [1, 1]) },
+  tightness: { ratio: 0.37, on: identicalPoints(1, [1, 1]) },
   mutants: {
     'R*norms/n': { counterexample: identicalPoints(5, [1, 1]), reason: 'claims the rate O(1/n)' },
     'R*(sqrt(2*log(2)*N) + 1)*norms^(1/N)/sqrt(n)': {

@@ -60,7 +60,7 @@ export default theorem({
     'Given the weights before it, a step is a signal of power at most $\\eta^2G^2$ in $d$ channels with normal ' +
     'noise. These carry no more than Shannon’s capacity. By the chain rule, what the steps tell adds up.',
 
-  tightness: { 0.9: twoOppositePoints(1, 0.15) },
+  tightness: { ratio: 0.9, on: twoOppositePoints(1, 0.15) },
   mutants: {
     'd/2*log(1 + eta^2*G^2/(d*s^2))': {
       counterexample: twoOppositePoints(6, 0.3),

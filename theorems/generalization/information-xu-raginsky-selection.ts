@@ -54,7 +54,7 @@ export default theorem({
     'That entropy is the information.',
 
   testRanges: { m: '2..4', N: '2..9', p: '[0.05, 0.95]', a: '[-6, 6]^(N x m)' },
-  attainedAt: weakPreference(),
+  tightness: { ratio: 1, on: weakPreference() },
   mutants: { 'sigma^2*I/n': 'half the bound', '2*sigma^2*I/n^2': 'claims the rate O(1/n)' },
   without: {
     'losses in [0, 1]': {

@@ -30,7 +30,7 @@ export default theorem({
     'The exponential of the maximum is at most the sum of the $N$ exponentials. Hoeffding’s lemma bounds the mean ' +
     'of each. Take the logarithm, and the best scale.',
 
-  tightness: { 0.84: [cube(1), cube(2), cube(3)] },
+  tightness: { ratio: 0.84, on: [cube(1), cube(2), cube(3)] },
   mutants: {
     'r*sqrt(log(N))/n': 'omits the factor 2 under the square root',
     'r*sqrt(2*log(N))/n^(3/2)': 'divides the bound by sqrt(n)',

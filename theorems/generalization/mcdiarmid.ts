@@ -46,7 +46,7 @@ export default theorem({
     tail: {
       claim: 'sum_s (p_s if F_s - mu >= t else 0) <= exp(-2*t^2/|c|^2)',
       provenance: { published: 'mcdiarmid1989' },
-      tightness: { 0.82: oneFairCoin() },
+      tightness: { ratio: 0.82, on: oneFairCoin() },
       mutants: {
         'exp(-3*t^2/|c|^2)': { counterexample: oneFairCoin(), reason: 'replaces 2 by 3 in the exponent' },
         'exp(-2*t^2/|c|_inf^2)': {
@@ -63,7 +63,7 @@ export default theorem({
           'Apply Hoeffding’s lemma to each increment of the Doob martingale, whose conditional range is at most c_i.',
       },
       scale: '1',
-      attainedAt: oneFairCoin(),
+      tightness: { ratio: 1, on: oneFairCoin() },
     },
   },
   proofIdea:

@@ -56,7 +56,7 @@ export default theorem({
     bounded: {
       claim: 'E[|v_k - z|^2] <= pi^2/6*R',
       provenance: { derived: 'The sum of 1/j^2 is below pi^2/6.' },
-      tightness: { 0.88: on({ X: [[1]], z: [1], sigma: 1, k: 6 }) },
+      tightness: { ratio: 0.88, on: on({ X: [[1]], z: [1], sigma: 1, k: 6 }) },
       summary: 'so it never grows by more than 65 percent',
     },
   },

@@ -31,7 +31,7 @@ export default theorem({
     'A linear function is largest on the ball at one of its $2d$ vertices. Massart’s lemma bounds the fit of so ' +
     'few.',
 
-  tightness: { 0.849: [allSignPatterns(2), allSignPatterns(4)] },
+  tightness: { ratio: 0.849, on: [allSignPatterns(2), allSignPatterns(4)] },
   mutants: {
     'B*R*sqrt(log(2*d)/n)': 'omits the factor 2 under the square root',
     'B*R*sqrt(2*log(d)/n) when d > 1': 'replaces log(2d) by log(d), which counts only one sign of each feature',

@@ -38,7 +38,7 @@ export default theorem({
     binomials: {
       claim: 'N(1_n) <= sum_{i=0}^{d} C_i',
       provenance: { published: 'sauer1972' },
-      attainedAt: [sparseLabelings(1, 5), sparseLabelings(2, 5)],
+      tightness: { ratio: 1, on: [sparseLabelings(1, 5), sparseLabelings(2, 5)] },
       mutants: {
         'sum_{i=0}^{d} C_i - 1': {
           counterexample: sparseLabelings(2, 4),
@@ -58,7 +58,7 @@ export default theorem({
       claim: 'N(1_n) <= sum_{j<=2^n} s_j',
       provenance: { conjectured: true },
       summary: 'Pajor’s form: a class shatters at least as many sets as it has labellings',
-      attainedAt: sparseLabelings(2, 4),
+      tightness: { ratio: 1, on: sparseLabelings(2, 4) },
       mutants: {
         '2^d': { counterexample: sparseLabelings(2, 4), reason: 'counts only the subsets of one shattered set' },
       },
@@ -68,7 +68,7 @@ export default theorem({
       provenance: {
         derived: 'For d <= n, (d/n)^d times the sum of the binomial coefficients is at most (1 + d/n)^n <= exp(d).',
       },
-      tightness: { 0.73: sparseLabelings(1, 1) },
+      tightness: { ratio: 0.73, on: sparseLabelings(1, 1) },
       mutants: { '(n/d)^d': { counterexample: sparseLabelings(1, 1), reason: 'omits the factor e^d' } },
     },
   },

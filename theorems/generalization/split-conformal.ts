@@ -31,7 +31,7 @@ export default theorem({
     promised: {
       claim: 'E[1 if s_i <= q_r else 0] >= 1 - alpha',
       provenance: { published: 'angelopoulos2021' },
-      attainedAt: fourScores,
+      tightness: { ratio: 1, on: fourScores },
       mutants: {
         'r/(m - 1)': {
           counterexample: fourScores,

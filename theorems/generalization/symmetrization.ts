@@ -56,7 +56,10 @@ export default theorem({
     mean: {
       claim: 'worstGap <= 2*rademacher',
       provenance: { published: 'gine1984' },
-      tightness: { 0.98: rareEvent(1, 0.01), 0.87: rareEvent(4, 0.05) },
+      tightness: [
+        { ratio: 0.98, on: rareEvent(1, 0.01) },
+        { ratio: 0.87, on: rareEvent(4, 0.05) },
+      ],
       mutants: { rademacher: 'omits the factor 2', '2*rademacher/sqrt(n)': 'divides the bound by sqrt(n)' },
     },
     tail: {

@@ -44,7 +44,7 @@ export default theorem({
       claim: 'B + s*(1 - s)*L/4*|x - x- + (∇f(x) - ∇f(x-))/L|^2 <= s*(1 - s)*L/2*|x - x-|^2 when k >= 1',
       provenance: { conjectured: true },
       summary: 'both follow from this',
-      attainedAt: on(quadratic({ spectrum: [1], start: [1] }), { s: 0.5, c: 1, T: 2 }),
+      tightness: { ratio: 1, on: on(quadratic({ spectrum: [1], start: [1] }), { s: 0.5, c: 1, T: 2 }) },
     },
   },
   proofIdea:

@@ -44,7 +44,7 @@ export default theorem({
           'The inputs of every layer after the first are nonnegative. So the network is dead if all m^2 weights of one such layer are negative, which has the probability 2^(-m^2), independently for each layer.',
       },
       samplingBound: '0 <= dead <= 1',
-      tightness: { 0.9: twoOppositeInputs() },
+      tightness: { ratio: 0.9, on: twoOppositeInputs() },
       mutants: {
         '1 - (1 - 2^(-m))^N': {
           counterexample: twoOppositeInputs(),
@@ -66,7 +66,7 @@ export default theorem({
         derived: 'On one fixed example with a nonzero input, a layer has all units inactive with probability 2^-m.',
       },
       samplingBound: '0 <= dead <= 1',
-      tightness: { 0.9: singleInput() },
+      tightness: { ratio: 0.9, on: singleInput() },
       mutants: { '2^(-m)': { counterexample: singleInput(), reason: 'omits the dependence on the depth' } },
     },
   },

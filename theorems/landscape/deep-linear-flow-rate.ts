@@ -94,7 +94,7 @@ export default theorem({
     'Gradient flow keeps the layers balanced. The loss then decreases at a rate of at least $2N$ times the smallest ' +
     'singular value of their product to the power $2 - 2/N$. Since the loss decreases, the product never moves ' +
     'further from the target than it starts. So its smallest singular value stays above $c$.',
-  tightness: { 0.9: identityTarget(3, 0.99) },
+  tightness: { ratio: 0.9, on: identityTarget(3, 0.99) },
   mutants: {
     'start*exp(-4*N*c^(2 - 2/N)*t)': 'doubles the exponent of the decay',
     'start*exp(-2*N*t)': { counterexample: identityTarget(3, 0.7), reason: 'replaces the deficiency margin c by 1' },

@@ -63,7 +63,7 @@ export default theorem({
           'The j-th derivative is sum_i e_i exp(<X_i, w> + b) c_i^j. Combine these with the coefficients of the polynomial prod_{i>=2} (z - c_i), whose absolute values sum to prod_{i>=2} (1 + c_i). Only the term of the first example remains.',
       },
       scale: '1',
-      tightness: { 0.99: on(cancelingResiduals(), { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
+      tightness: { ratio: 0.99, on: on(cancelingResiduals(), { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
       mutants: {
         '|∇_a L(0.0, w, b)| >= K*|e_1|': {
           counterexample: cancelingResiduals(),

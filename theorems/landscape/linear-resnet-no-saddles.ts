@@ -28,7 +28,7 @@ export default theorem({
   },
   claim: 'least >= 2*(1 - tau)^2*lambdaMin(Sigma)*|error(A, B, C)|_F when tau < 1',
   provenance: { published: 'hardt2017, proof of Theorem 2.2', versionRead: 'the submission to ICLR 2017' },
-  attainedAt: scalarLayers(-0.5),
+  tightness: { ratio: 1, on: scalarLayers(-0.5) },
   mutants: {
     '2*(1 - tau)*lambdaMin(Sigma)*|error(A, B, C)|_F': {
       counterexample: scalarLayers(-0.5),

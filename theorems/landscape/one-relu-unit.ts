@@ -27,6 +27,6 @@ export default theorem({
     'angle is acute, so the gradient keeps a fixed part along the error. Expand the squared distance.',
 
   testRanges: { T: '12', eta: '(0, 3]' },
-  tightness: { 0.99: on({ x0: [0.02, 0.1], eta: 0.1 }) },
+  tightness: { ratio: 0.99, on: on({ x0: [0.02, 0.1], eta: 0.1 }) },
   mutants: { '(1 - eta*(4 - eta)/4)^k*start': 'doubles the decrease per iteration' },
 });

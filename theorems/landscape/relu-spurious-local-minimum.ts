@@ -58,7 +58,7 @@ export default theorem({
         derived:
           'Each unit has a preactivation of at least 1 on all examples, and stays active under the perturbation. The network is then an affine function on the data, which cannot beat the least-squares fit.',
       },
-      attainedAt: nonAffineData(),
+      tightness: { ratio: 1, on: nonAffineData() },
       mutants: {
         'when m >= 2': {
           counterexample: on(nonAffineData(), { U: rows('1; -1'), v: [-1.3, -1.3], a: [1.4, 1.4], c: 0 }),

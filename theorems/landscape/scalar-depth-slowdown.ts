@@ -21,7 +21,7 @@ export default theorem({
   proofIdea:
     'While no weight exceeds 1 in size, a step $\\eta \\le 1$ adds at most $\\eta y M^{d - 1}$ to the largest size ' +
     '$M$. By convexity that lowers $M^{2 - d}$ by at most $\\eta y(d - 2)$.',
-  tightness: { 0.95: on({ y: 1, x0: tabulate(8, () => 0.6), eta: 0.1 }) },
+  tightness: { ratio: 0.95, on: on({ y: 1, x0: tabulate(8, () => 0.6), eta: 0.1 }) },
   mutants: {
     '|x0|_inf^(2 - d)': 'omits the term of the current iterate',
     'eta*y*k <= d when |x|_inf <= 0.8': {

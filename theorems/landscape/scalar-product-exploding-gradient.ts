@@ -42,7 +42,7 @@ export default theorem({
         derived:
           'A step increases x by at most eta x^(n - 1). By convexity, x^(2 - n) then decreases by at most eta (n - 2).',
       },
-      attainedAt: on({ n: 3, x0: 0.1, eta: '4^(1 - n)' }),
+      tightness: { ratio: 1, on: on({ n: 3, x0: 0.1, eta: '4^(1 - n)' }) },
       mutants: { '1 - eta*x0^(n - 2)*k': 'claims that the plateau lasts n - 2 times as long' },
     },
     cliff: {

@@ -20,7 +20,7 @@ export default theorem({
     curvature: {
       claim: "u'*∇²l(z)*u <= (|u|^2 - (sum_i u_i)^2/m)/2",
       provenance: { published: 'bohning1992' },
-      attainedAt: equalLogits,
+      tightness: { ratio: 1, on: equalLogits },
       mutants: {
         '|u|^2/4': {
           counterexample: equalLogits,
@@ -39,7 +39,7 @@ export default theorem({
       claim: "u'*∇²l(z)*u <= |u|_inf^2",
       provenance: { derived: 'The quadratic form is the variance of the entries of u under the softmax distribution.' },
       summary: 'and 1-smooth in the maximum norm, that of sign steps',
-      attainedAt: equalLogits,
+      tightness: { ratio: 1, on: equalLogits },
       mutants: {
         '|u|_inf^2/2': {
           counterexample: equalLogits,

@@ -56,7 +56,7 @@ export default theorem({
         derived:
           'The left side is at least -2 <y, p>. Expand each unit to second order in w_j z: the labels are orthogonal to the constant and linear terms, and the third derivative of tanh is at most 2.',
       },
-      tightness: { 0.99: almostConstantFit() },
+      tightness: { ratio: 0.99, on: almostConstantFit() },
       mutants: {
         '0': {
           counterexample: oppositeUnits([0, 1, 0], 0.2),
@@ -71,7 +71,7 @@ export default theorem({
         derived:
           'The left side is <y, h>^2/|h|^2. The same expansion gives <y, h> <= -w_1^2 K_1, and |h| <= |w_1| |u| because tanh is 1-Lipschitz.',
       },
-      tightness: { 0.95: almostConstantFit() },
+      tightness: { ratio: 0.95, on: almostConstantFit() },
       mutants: { '|y|^2/2': { counterexample: almostConstantFit(), reason: 'claims that one unit halves the loss' } },
     },
   },

@@ -25,7 +25,7 @@ export default theorem({
         derived:
           'The left side is at most <Y, A B C> <= |Y|_2 |A|_F |B|_F |C|_F. Apply the inequality of arithmetic and geometric means.',
       },
-      attainedAt: nearSaddle(),
+      tightness: { ratio: 1, on: nearSaddle() },
       mutants: {
         '|Y|_2*(|A|_F^2 + |B|_F^2 + |C|_F^2)^(3/2)/6': 'has the constant 1/6 in place of 1/sqrt(27)',
         '|Y|_2*(|A|_F^2 + |B|_F^2 + |C|_F^2)^2': 'claims a decrease of fourth order',
@@ -35,14 +35,14 @@ export default theorem({
       claim: '|Y|_F^2/2 - |(t*Y)*(t*I_d)*(t*I_d) - Y|_F^2/2 >= t^3*|Y|_F^2/2',
       summary: 'the loss decreases along (A, B, C) = t (Y, I, I), so 0 is not a local minimum unless Y = 0',
       provenance: { derived: 'The left side equals (t^3 - t^6/2) |Y|_F^2, and t <= 1.' },
-      attainedAt: nearSaddle(),
+      tightness: { ratio: 1, on: nearSaddle() },
       mutants: { 't^2*|Y|_F^2/2': 'claims a quadratic decrease, as at a strict saddle' },
     },
     two: {
       claim: '|Y|_F^2/2 - |A*B - Y|_F^2/2 <= |Y|_2*(|A|_F^2 + |B|_F^2)/2',
       summary: 'with two layers the decrease is quadratic',
       provenance: { derived: 'The same argument with two factors.' },
-      attainedAt: nearSaddle(),
+      tightness: { ratio: 1, on: nearSaddle() },
       mutants: { '|Y|_2*(|A|_F^2 + |B|_F^2)^(3/2)': 'claims a cubic decrease, as with three layers' },
     },
   },

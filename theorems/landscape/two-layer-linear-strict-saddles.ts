@@ -91,7 +91,7 @@ export default theorem({
         derived:
           'Use singular vectors in which Y and BA are diagonal, with b at the index i and a at j. The second derivative along (B + t E, A + t F) is |B F + E A|^2 + 2 <BA - Y, E F>. For E = e_j e_i^T B and F = A e_i e_j^T it is 2 b^2 - 2 a b, and |E|^2 + |F|^2 <= 2 N^2.',
       },
-      attainedAt: oneHiddenUnit([0, 1]),
+      tightness: { ratio: 1, on: oneHiddenUnit([0, 1]) },
       mutants: {
         'a - b': {
           counterexample: saddle({ values: [3, 2], learned: [0, 1], C: [[2]], heard: [[0, 0]] }),
@@ -106,7 +106,7 @@ export default theorem({
         derived:
           'As p < r, one of the layers has a rank below r. By symmetry let B w = 0 for a unit vector w. In the notation of the claim `exchange`, the second derivative for E = x e_j w^T and F = y w e_j^T is at most N^2 x^2 - 2 a x y. The smallest eigenvalue of this form is -2 a^2/(N^2 + sqrt(N^4 + 4 a^2)) <= -a^2/(N^2 + a).',
       },
-      attainedAt: oneHiddenUnit([0, 0]),
+      tightness: { ratio: 1, on: oneHiddenUnit([0, 0]) },
       mutants: {
         a: {
           counterexample: saddle({ values: [3, 2], learned: [0, 1], C: rows('1 0; 0 1'), heard: rows('0 0; 0 1') }),

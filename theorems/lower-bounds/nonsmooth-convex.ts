@@ -32,7 +32,7 @@ export default theorem({
       uses: ['nemirovski-worst'],
     },
   ],
-  attainedAt: [nemirovskiFunction(3), nemirovskiFunction(24)],
+  tightness: { ratio: 1, on: [nemirovskiFunction(3), nemirovskiFunction(24)] },
   mutants: {
     'G*D/sqrt(d - 1) when k < d and d > 1': 'uses the dimension d - 1',
     'when k <= d': {

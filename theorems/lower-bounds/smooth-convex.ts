@@ -32,7 +32,7 @@ export default theorem({
         },
         { statement: 'D^2 <= c^2*(d + 1)^3/3', reason: 'bound the sum of squares, then substitute $d = 2k + 1$' },
       ],
-      tightness: { 0.9: nesterovFunction(11) },
+      tightness: { ratio: 0.9, on: nesterovFunction(11) },
       mutants: {
         'L*D^2 / (8*(k + 1)^2)': '4/3 times the lower bound',
         'L*D^2 / (40*(k + 1))': 'claims a lower bound of order 1/k, which accelerated methods beat',

@@ -45,7 +45,7 @@ export default theorem({
           'Let j be the first index with |u_j| < 1. All terms of the partial derivative in u_j are nonpositive, and one of them is -Phi′(u_j), because Psi(|u_{j-1}|) = 1. On [-1, 1], Phi′ is at least 1/sqrt(8).',
       },
       summary: 'the gradient is large while a coordinate is hidden',
-      tightness: { 0.49: on({ x: [0.5, 0], y: [0, 0], r: 1 }) },
+      tightness: { ratio: 0.49, on: on({ x: [0.5, 0], y: [0, 0], r: 1 }) },
       mutants: { '1': 'claims that the gradient norm never falls below its initial value 1' },
     },
     chain: {

@@ -26,7 +26,7 @@ export default theorem({
         derived:
           'The minimizer has the coordinates q^i, and after k gradients all coordinates beyond the k-th are still 0. So the squared distance is at least the sum of q^(2i) over k < i <= d, and D^2 is at most q^2/(1 - q^2).',
       },
-      tightness: { 0.6: nesterovFunction() },
+      tightness: { ratio: 0.6, on: nesterovFunction() },
       mutants: {
         '2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'twice the lower bound',
         'q^k*D^2*(1 - q^(2*(d - k)))': 'replaces q^(2k) by q^k',

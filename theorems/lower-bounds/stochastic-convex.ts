@@ -43,7 +43,7 @@ export default theorem({
     'probability at least $1/4$.',
 
   testRanges: { T: '1..12', G: '[0.1, 10]', R: '[0.1, 10]' },
-  attainedAt: majorityVote(1),
+  tightness: { ratio: 1, on: majorityVote(1) },
   examples: majorityVote(25),
   mutants: {
     'G*R/4': 'claims a lower bound that does not decrease with T',

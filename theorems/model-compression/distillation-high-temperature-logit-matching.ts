@@ -52,7 +52,7 @@ export default theorem({
     '$u = M/\\tau$, Jensen’s inequality and Hoeffding’s lemma put $c$ between 0 and $u^2/2$. So ' +
     '$Np_i - 1 - a_i/\\tau$ lies between $-u^2/2$ and $u^2e^u/2$. Subtract the same for the teacher.',
 
-  tightness: { 0.9: manyClasses },
+  tightness: { ratio: 0.9, on: manyClasses },
   mutants: {
     'M^3*exp(M/tau)/(N*tau^2)': {
       counterexample: manyClasses,

@@ -54,7 +54,7 @@ export default theorem({
       claim: '|w_k - pinv(X)*X*v| <= (1 - mu/cosh(|v|)^2)^k*|v|',
       provenance: { conjectured: 'the rate' },
       scale: '1',
-      tightness: { 0.8: symmetric() },
+      tightness: { ratio: 0.8, on: symmetric() },
       mutants: {
         '(1 - 2*mu/cosh(|v|)^2)^k*|v| when mu <= 1/2': 'claims the contraction factor with 2*mu in place of mu',
       },
@@ -74,7 +74,7 @@ export default theorem({
         'E[mean_{i<=n} (1 if <u, U_i>*<v, U_i> <= 0 else 0)] <= p(beta) + p(pi/2 - beta)^m when min_i |<U_i, v>| > 0.001',
       summary: 'the transfer risk after m examples',
       provenance: { published: 'phuong2019, Theorem 3', versionRead: 'the first author’s copy' },
-      tightness: { 0.49: symmetric() },
+      tightness: { ratio: 0.49, on: symmetric() },
       mutants: { 'p(beta)*p(pi/2 - beta)^m': 'multiplies the two probabilities instead of adding them' },
     },
   },

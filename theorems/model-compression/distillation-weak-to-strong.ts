@@ -38,7 +38,7 @@ export default theorem({
   proofIdea:
     'The student is the projection of the teacher on a convex set that contains the truth. The angle there is ' +
     'obtuse, so Pythagoras holds as an inequality.',
-  attainedAt: studentsOnSegment,
+  tightness: { ratio: 1, on: studentsOnSegment },
   mutants: { '|w - y|^2 - 2*|w - s|^2': 'doubles the improvement over the weak teacher' },
   without: {
     b: {

@@ -29,6 +29,6 @@ export default theorem({
     'The product vanishes on a space of dimension $n - r$. On an orthonormal basis of that space the error is the ' +
     'target itself. No such basis has less of its squared norm than the last singular vectors.',
 
-  attainedAt: on({ W: rows('3 0 0; 0 2 0; 0 0 1'), B: rows('3; 0; 0'), A: rows('1 0 0') }),
+  tightness: { ratio: 1, on: on({ W: rows('3 0 0; 0 2 0; 0 0 1'), B: rows('3; 0; 0'), A: rows('1 0 0') }) },
   mutants: { 'sum_{i=r}^{min(m, n)} sigma_i(W)^2': 'uses the smallest error of rank r - 1' },
 });

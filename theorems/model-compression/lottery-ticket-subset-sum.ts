@@ -69,7 +69,7 @@ export default theorem({
       claim: 'needed >= log2(1/(2*eps))',
       summary: 'a logarithmic number is necessary',
       provenance: { derived: 'The 2^N subset sums each cover an interval of length 2 eps.' },
-      tightness: { 0.97: binary() },
+      tightness: { ratio: 0.97, on: binary() },
       mutants: { '1/(2*eps)': 'claims that the count grows like 1/eps instead of log(1/eps)' },
     },
   },

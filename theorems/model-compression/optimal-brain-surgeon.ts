@@ -45,7 +45,7 @@ export default theorem({
     least: {
       claim: 'f(z) >= w_q^2/(2*G_qq)',
       provenance: { published: 'hassibi1993' },
-      attainedAt: correlatedInputs,
+      tightness: { ratio: 1, on: correlatedInputs },
       mutants: {
         'H_qq*w_q^2/2': {
           counterexample: correlatedInputs,

@@ -67,7 +67,7 @@ export default theorem({
     'On sparse vectors the data are nearly an isometry, so a gradient step lands near the true weights on the ' +
     'entries that matter. Keeping the largest entries makes that error larger by a constant factor at most.',
 
-  tightness: { 0.57: on(scaledIdentity(1.1, 0), { k: 1 }) },
+  tightness: { ratio: 0.57, on: on(scaledIdentity(1.1, 0), { k: 1 }) },
   mutants: {
     'rho^k*|w|': { counterexample: scaledIdentity(1, 0.2), reason: 'omits the noise term' },
     '(rho/2)^k*|w| + 2.18*|e|/(1 - rho)': 'halves the contraction factor',

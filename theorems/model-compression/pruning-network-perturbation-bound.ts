@@ -40,7 +40,7 @@ export default theorem({
   proofIdea:
     'Perturb one layer at a time. The later layers amplify each change by at most the product of their norms, and ' +
     'the sum telescopes to the difference of the two products.',
-  attainedAt: [chain(1, 0.5), chain(4, 0.3)],
+  tightness: { ratio: 1, on: [chain(1, 0.5), chain(4, 0.3)] },
   mutants: {
     '|x|*sum_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)':
       'keeps only the terms of first order in the perturbations',

@@ -35,7 +35,7 @@ export default theorem({
     'their $q$-th powers add up to at most $(A/s)^{q/p - 1}B$. For a given $A + B$ that is largest where $B$ has ' +
     'the fraction $p/q$.',
 
-  attainedAt: [allOnes(2, 1, 2), allOnes(8, 4, 2), allOnes(6, 4, 3)],
+  tightness: { ratio: 1, on: [allOnes(2, 1, 2), allOnes(8, 4, 2), allOnes(6, 4, 3)] },
   mutants: {
     'c*(s + 1)^(1/q - 1/p)*|x|_p': 'claims the bound for s + 1 entries',
     'c*s^(-1/p)*|x|_p': 'uses the exponent -1/p of the maximum norm for every q',

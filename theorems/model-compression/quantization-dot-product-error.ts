@@ -33,7 +33,7 @@ export default theorem({
         derived:
           'The errors s_i - w_i are independent with the mean 0, so their variances add up with the weights x_i^2. A weight that is rounded up with probability p has the variance q^2 p (1 - p) <= q^2/4.',
       },
-      attainedAt: cellMidpoints,
+      tightness: { ratio: 1, on: cellMidpoints },
       mutants: { 'q^2/12*|x|^2': 'uses the variance q^2/12 of a uniformly distributed rounding error' },
       without: {
         'independent rounding': {
@@ -46,7 +46,7 @@ export default theorem({
     nearest: {
       claim: '|<r - w, x>| <= q/2*|x|_1',
       provenance: { derived: 'Each |r_i - w_i| is at most q/2. Use Hölder’s inequality.' },
-      attainedAt: cellMidpoints,
+      tightness: { ratio: 1, on: cellMidpoints },
       mutants: { 'q/2*|x|': 'replaces the l1 norm by the Euclidean norm, as if the rounding errors canceled' },
     },
     unbiased: {

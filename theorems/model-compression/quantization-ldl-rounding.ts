@@ -50,7 +50,7 @@ export default theorem({
     error: {
       claim: "(w - q)'*H*(w - q) <= tr(D)/4",
       provenance: { published: 'chee2023' },
-      attainedAt: half,
+      tightness: { ratio: 1, on: half },
       mutants: {
         'tr(D)/12': { counterexample: half, reason: 'claims the average error tr(D)/12 for the worst weights' },
       },
@@ -65,7 +65,7 @@ export default theorem({
     traces: {
       claim: 'tr(D) <= tr(H)',
       provenance: { published: 'chee2023' },
-      attainedAt: half,
+      tightness: { ratio: 1, on: half },
       mutants: {
         'tr(D) >= tr(H)': { counterexample: correlated, reason: 'claims that feedback never lowers the trace' },
       },
@@ -78,7 +78,7 @@ export default theorem({
           'The error is the sum of D_jj e_j^2, where e_j is the error of the j-th rounding. Given the earlier weights, e_j is uniform on N points with spacing 1/N. So its variance is (1 - 1/N^2)/12, and its mean is at most 1/(2N) in absolute value.',
       },
       scale: 'tr(H)',
-      tightness: { 0.99: correlated },
+      tightness: { ratio: 0.99, on: correlated },
       mutants: {
         'tr(D)/12': {
           counterexample: correlated,
@@ -99,7 +99,7 @@ export default theorem({
         derived: 'In the derivation of the claim `meanAbove`, the second moment of e_j is at least its variance.',
       },
       scale: 'tr(H)',
-      tightness: { 0.99: firstDominates },
+      tightness: { ratio: 0.99, on: firstDominates },
       mutants: {
         '(1 - 1/N^2)*tr(H)/12': {
           counterexample: correlated,

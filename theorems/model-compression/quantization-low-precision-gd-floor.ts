@@ -51,7 +51,7 @@ export default theorem({
     'Stochastic rounding does not change the expected step. From a grid point it adds a variance of at most $q$ ' +
     'times the length of the step in each coordinate, and so at most $q\\eta\\sqrt{d}\\,G$ in total. The usual ' +
     'proof for SGD divides this term by $2\\eta$, so the step size cancels.',
-  tightness: { 0.98: offGrid() },
+  tightness: { ratio: 0.98, on: offGrid() },
   mutants: {
     'D^2/(2*eta*k) + eta*G^2/2': { counterexample: offGrid(), reason: 'omits the rounding term sqrt(d)*q*G/2' },
     'D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/4': {

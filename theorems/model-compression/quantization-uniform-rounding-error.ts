@@ -27,7 +27,7 @@ export default theorem({
         derived:
           'In sorted order, the errors are n points of [-q/2, q/2] with the spacing q/n. So their variance is q^2/12 - q^2/(12 n^2), and their squared mean lies between 0 and q^2/(4 n^2). Add the two.',
       },
-      attainedAt: [cellMidpoint, on(cellMidpoint, { n: 5 })],
+      tightness: { ratio: 1, on: [cellMidpoint, on(cellMidpoint, { n: 5 })] },
       mutants: {
         'q^2/(6*n^3)': {
           counterexample: on(cellMidpoint, { n: 5 }),
@@ -45,7 +45,7 @@ export default theorem({
     worst: {
       claim: 'max_{i=1}^{n} |r_i - y_i| <= q/2',
       provenance: { derived: 'For every t, floor(t + 1/2) is within 1/2 of t.' },
-      attainedAt: cellMidpoint,
+      tightness: { ratio: 1, on: cellMidpoint },
       mutants: { 'q/4': { counterexample: cellMidpoint, reason: 'half the worst-case error' } },
       without: {
         'the nearest point': {

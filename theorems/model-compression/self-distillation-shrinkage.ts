@@ -61,7 +61,7 @@ export default theorem({
     'Ridge regression multiplies the part of the labels along an eigenvector by $d_i/(d_i + \\lambda)$, and each ' +
     'round does so to the answers of the last. The quotient of two such factors decreases as the penalty grows.',
 
-  attainedAt: on({ d: [0.1, 1], A: rows('0 1; 0 0'), z: [1, 0], lambda: [0.5, 0.5, 0.5] }),
+  tightness: { ratio: 1, on: on({ d: [0.1, 1], A: rows('0 1; 0 0'), z: [1, 0], lambda: [0.5, 0.5, 0.5] }) },
   mutants: {
     '|<V_1, y_T>/<V_2, y_T>| >= d_1/d_2*|<V_1, z>/<V_2, z>|':
       'claims that the ratio shrinks at most by d_1/d_2, the limit of a single ridge regression',

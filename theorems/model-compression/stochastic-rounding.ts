@@ -45,7 +45,7 @@ export default theorem({
     worst: {
       claim: 'variance <= q^2/4',
       provenance: { derived: 'By the claim `variance`, since p (1 - p) <= 1/4.' },
-      attainedAt: onUnitGrid(0.5),
+      tightness: { ratio: 1, on: onUnitGrid(0.5) },
       mutants: { 'q^2/12': 'uses the variance q^2/12 of a uniformly distributed rounding error' },
     },
   },

@@ -33,7 +33,7 @@ export default theorem({
       'strong-growth': 'L*eta^2/2 + tau^2/(2*mu)',
     },
   },
-  attainedAt: [noisyQuadratic([1], 1, 1), noisyQuadratic([1], 2, 6)],
+  tightness: { ratio: 1, on: [noisyQuadratic([1], 1, 1), noisyQuadratic([1], 2, 6)] },
   mutants: {
     '(1 - 1.05*tau)^k*(Delta + mu/2*D^2)': 'replaces tau by 1.05 tau in the contraction factor',
     '(1 - sqrt(mu/(rho*L)))^k*(Delta + mu/2*D^2)': 'replaces rho by sqrt(rho)',

@@ -22,7 +22,7 @@ export default theorem({
     conclusion: { scale: '2*eta*(k + 1)', 'interpolation(x, x*)': '2*eta' },
   },
 
-  attainedAt: ({ T }) => on(huber({ L: 1, kink: 1 / (T + 1), start: 1 }), noiseless, { h: 1 }),
+  tightness: { ratio: 1, on: ({ T }) => on(huber({ L: 1, kink: 1 / (T + 1), start: 1 }), noiseless, { h: 1 }) },
   mutants: {
     'D^2/(2*eta*(k + 1))': {
       counterexample: on(quadratic({ spectrum: [1], start: [0] }), gaussian({ sigma2: 1 }), { h: 1, T: 10 }),

@@ -19,7 +19,7 @@ export default theorem({
   proofIdea:
     'The error is the best polynomial of the Hessian times the first error. A Chebyshev polynomial of degree $2k + 1$ ' +
     'in the root of the curvature gives the bound.',
-  attainedAt: [extremal(1), extremal(3)],
+  tightness: { ratio: 1, on: [extremal(1), extremal(3)] },
   mutants: { 'L*D^2/(2*(2*k + 2)^2)': 'has 2k + 2 in place of 2k + 1' },
   without: {
     'conjugate directions': { method: gradientDescent({ eta: '1/L' }), reason: 'gradient descent has the rate 1/k' },

@@ -26,7 +26,7 @@ export default theorem({
         derived:
           'Let m be the left side. By the claim `gain`, the step from x_j decreases f by at least m/(2 L (j + 1)). The decreases add up to at most Delta.',
       },
-      attainedAt: scalarQuadratic,
+      tightness: { ratio: 1, on: scalarQuadratic },
       without: {
         smooth: { counterexample: on(scalarQuadratic, { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
       },
@@ -38,7 +38,7 @@ export default theorem({
           'After an exact line search, the gradient g is orthogonal to the previous direction. So <p, g> = |g|^2, and by induction |p|^2/|g|^4 is the sum of all 1/|g_j|^2 so far. By the descent lemma, the line search decreases f by at least <p, g>^2/(2 L |p|^2).',
       },
       summary: 'what a step gains at least',
-      attainedAt: scalarQuadratic,
+      tightness: { ratio: 1, on: scalarQuadratic },
     },
   },
   proofIdea:

@@ -53,7 +53,7 @@ export default theorem({
   ],
 
   // Without momentum, on a slope that k points cover half of.
-  attainedAt: [2, 10, 40].map((T) => on(huber({ L: 1, kink: 1 / T, start: 1 }), { beta: 0, h: 1, T })),
+  tightness: { ratio: 1, on: [2, 10, 40].map((T) => on(huber({ L: 1, kink: 1 / T, start: 1 }), { beta: 0, h: 1, T })) },
   mutants: {
     'W/(k + 1)': 'claims the bound for k + 1 iterates',
     'W/k^2': 'claims the accelerated rate O(1/k^2)',

@@ -41,7 +41,7 @@ export default theorem({
       reason: 'the worst case is the double root $-q$, at $\\lambda = L$',
     },
   ],
-  attainedAt: [largestCurvature(9, 30), largestCurvature(20, 3)],
+  tightness: { ratio: 1, on: [largestCurvature(9, 30), largestCurvature(20, 3)] },
   mutants: {
     'q^k * D': 'omits the transient factor',
     '(1 + (1 - q)*k) * q^k * D': 'uses the transient factor of the smallest eigenvalue',

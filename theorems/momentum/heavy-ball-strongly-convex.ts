@@ -20,7 +20,7 @@ export default theorem({
     step: { invariant: '1 - eta*mu', 'interpolation(x+, x*)': 'eta*mu', 'interpolation(x+, x)': '1 - eta*mu' },
   },
 
-  tightness: { 0.9: on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h: 1, T: 1 }) },
+  tightness: { ratio: 0.9, on: on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h: 1, T: 1 }) },
   mutants: {
     '0.99*(1 - eta*mu)^(2*k) * Delta': 'claims 0.99 times the tight bound of gradient descent',
     '(1 - sqrt(eta*mu))^(2*k) * Delta': 'claims the accelerated rate, with sqrt(eta mu) in place of eta mu',

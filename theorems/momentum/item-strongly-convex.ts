@@ -36,7 +36,7 @@ export default theorem({
     conclusion: { scale: '2*L*(1 + q*A)', 'interpolation(x*, y-)': '2*(1 - q)*A' },
   },
 
-  attainedAt: [smallestCurvature(1), smallestCurvature(10), largestCurvature(10)],
+  tightness: { ratio: 1, on: [smallestCurvature(1), smallestCurvature(10), largestCurvature(10)] },
   mutants: {
     'D^2 / (1 + 1.03*q*A)': 'replaces q A by 1.03 q A',
     'D^2 / (1 + q*A)^2': 'squares the denominator',

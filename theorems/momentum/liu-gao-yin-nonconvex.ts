@@ -44,7 +44,7 @@ export default theorem({
     conclusion: { scale: 'alpha*k/2', 'gradient-bound(x)': '1' },
   },
 
-  tightness: { 0.65: on(noiselessQuadratic, { beta: 0.5, T: 100 }) },
+  tightness: { ratio: 0.65, on: on(noiselessQuadratic, { beta: 0.5, T: 100 }) },
   mutants: {
     'start/2 + noise': 'half the first term',
     'start + noise/6': {

@@ -22,7 +22,7 @@ export default theorem({
     exact: {
       claim: 'gap <= 2*L*D^2 / (k^2 + 5*k + 6) when k >= 1',
       provenance: { conjectured: 'the exact constant, which is computed for each k' },
-      attainedAt: ({ T }) => worstCaseHuber(T),
+      tightness: { ratio: 1, on: ({ T }) => worstCaseHuber(T) },
       mutants: {
         '2*L*D^2 / (k^2 + 5*k + 7)': 'increases the denominator by 1',
         '2*L*D^2 / (k^2 + 6*k + 8)': 'increases the denominator by k + 2',

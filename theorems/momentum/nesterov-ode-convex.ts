@@ -46,7 +46,7 @@ export default theorem({
     'Initially it is $2D^2$.',
 
   // A slope down which half of the way is done at that time.
-  tightness: { 0.98: on(huber({ L: 1, kink: 0.01, start: 1 }), { s: 20 }) },
+  tightness: { ratio: 0.98, on: on(huber({ L: 1, kink: 0.01, start: 1 }), { s: 20 }) },
   mutants: { 'D^2/t^2': 'half the constant' },
   without: {
     'damping 3/t': {

@@ -21,7 +21,7 @@ export default theorem({
     'It is the optimized gradient method with its steps in reverse order. The weights of that proof, read backwards ' +
     'and inverted, bound the gradient by the first gap.',
 
-  attainedAt: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
+  tightness: { ratio: 1, on: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })) },
   mutants: {
     '2*L*Delta / (theta^2 + theta)': 'increases the denominator by theta',
     'L*Delta / theta^2': 'omits the factor 2',

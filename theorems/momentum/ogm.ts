@@ -24,7 +24,7 @@ export default theorem({
     'more. Spending it lets the extrapolated point take steps twice as long. The same kind of potential then has ' +
     'half the constant.',
 
-  attainedAt: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })),
+  tightness: { ratio: 1, on: [1, 3, 10, 40].map((T) => on(quadratic({ spectrum: [1], start: [1] }), { T })) },
   mutants: {
     'L*D^2 / (2*theta^2 + 2*theta)': 'increases the denominator by 2 theta',
     '2*L*D^2 / (3*(k + 1)^2)': 'claims two thirds of the simplified bound L D^2/(k + 1)^2',

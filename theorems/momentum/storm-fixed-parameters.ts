@@ -41,7 +41,7 @@ export default theorem({
     conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
   },
 
-  tightness: { 0.65: on(shiftedQuadratics(1, 0), { h: 1, T: 60 }) },
+  tightness: { ratio: 0.65, on: on(shiftedQuadratics(1, 0), { h: 1, T: 60 }) },
   mutants: {
     'start/2 + first + noise': 'half the first term',
     'start + noise': {

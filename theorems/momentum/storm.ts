@@ -28,7 +28,7 @@ export default theorem({
     'the last step size $\\eta$. In the mean, step $k$ lowers that by $\\eta_k\\|\\nabla f\\|^2/2$, up to ' +
     '$\\zeta^2/(2L(k + 1))$. These add up to a logarithm.',
 
-  tightness: { 0.49: on(shiftedQuadratics(1, 0), { T: 1 }) },
+  tightness: { ratio: 0.49, on: on(shiftedQuadratics(1, 0), { T: 1 }) },
   mutants: {
     '(L*Delta + (3 + 2*log(k))*zeta2)/k^(2/3)': 'a quarter of the first term',
     '4*L*Delta/k^(2/3)': { counterexample: on(shiftedQuadratics(0, 1), { T: 4 }), reason: 'omits the noise term' },

@@ -38,7 +38,7 @@ export default theorem({
     conclusion: { scale: '4*mu', 'descent(x*, x)': '4*mu', 'interpolation(x*, query(k - 1, 1))': '2*(L - mu)' },
   },
 
-  attainedAt: [scalarQuadratic(1, 1), scalarQuadratic(1, 10)],
+  tightness: { ratio: 1, on: [scalarQuadratic(1, 1), scalarQuadratic(1, 10)] },
   mutants: {
     'L*kappa/2 * rho^(2*k + 2) * D^2': 'claims the bound of iteration k + 1',
     'L/2 * rho^(2*k) * D^2': 'omits the factor kappa',

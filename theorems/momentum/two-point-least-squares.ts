@@ -31,7 +31,7 @@ export default theorem({
       claim: 'max(rho(B(1)), rho(B(1/kappa))) >= 1 - 2*(1 + beta)/kappa',
       summary: 'for every step size and momentum',
       provenance: { derived: 'docs/explanation/derivations.md#momentum-on-two-examples' },
-      tightness: { 0.99: tunedParameters() },
+      tightness: { ratio: 0.99, on: tunedParameters() },
       mutants: {
         '1 - (2 + beta)/kappa': {
           counterexample: tunedParameters(),

@@ -52,7 +52,7 @@ export default theorem({
     },
     conclusion: { scale: 'k', 'bounded-below(x-)': 'beta/(1 - beta)' },
   },
-  tightness: { 0.9: on(absoluteValue(1), { beta: 0.5, s: 0, c: 1, T: 20 }) },
+  tightness: { ratio: 0.9, on: on(absoluteValue(1), { beta: 0.5, s: 0, c: 1, T: 20 }) },
   mutants: {
     '(1 - beta)*D^2/(2*alpha*k) + noise': 'omits the term of the initial gap, which momentum adds',
     'start + alpha*G^2/2': 'uses the noise term of SGD without momentum',

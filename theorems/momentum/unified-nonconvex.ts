@@ -43,7 +43,8 @@ export default theorem({
     conclusion: { scale: 'k', 'bounded-below(x + beta/(1 - beta)*(x - y))': '2*(1 - beta)/alpha' },
   },
   tightness: {
-    0.4: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { beta: 0, s: 0, alpha: '0.5/L', T: 180 }),
+    ratio: 0.4,
+    on: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { beta: 0, s: 0, alpha: '0.5/L', T: 180 }),
   },
   mutants: {
     'start/4 + noise': 'divides the term of the initial gap by 4',

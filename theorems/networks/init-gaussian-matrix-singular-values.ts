@@ -19,7 +19,7 @@ export default theorem({
       claim: 'E[sigmaMax(A)] <= sqrt(N) + sqrt(n)',
       provenance: { published: 'davidson2001, Theorem II.13' },
       samplingBound: 'Var[sigmaMax(A)] <= 1',
-      tightness: { 0.9: tallMatrix },
+      tightness: { ratio: 0.9, on: tallMatrix },
       mutants: { 'sqrt(N + n)': { counterexample: tallMatrix, reason: 'replaces sqrt(N) + sqrt(n) by sqrt(N + n)' } },
       without: {
         'independent entries': {

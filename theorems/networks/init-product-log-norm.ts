@@ -44,7 +44,7 @@ export default theorem({
           'Use the claim `exact`, and the inequality psi(x) <= log(x) - 1/(2 x) for the digamma function at x = n/2.',
       },
       samplingBound: 'Var[-log(h^2)] <= N*(2/n + 4/n^2)',
-      tightness: { 0.85: gaussianLayers(4, 6) },
+      tightness: { ratio: 0.85, on: gaussianLayers(4, 6) },
       mutants: { '2*N/n': { counterexample: gaussianLayers(4, 6), reason: 'doubles the decay per layer' } },
       without: {
         'the variance 1/n': {
@@ -61,7 +61,7 @@ export default theorem({
           'Each layer multiplies the norm by an independent chi variable with n degrees of freedom, over sqrt(n). With x = n/2 its mean is sqrt(x) Γ(x + 1/2)/Γ(x + 1). Use Kershaw’s inequality Γ(x + 1)/Γ(x + 1/2) >= sqrt(x + 1/4).',
       },
       summary: 'even the mean length falls exponentially',
-      tightness: { 0.9: gaussianLayers(4, 6) },
+      tightness: { ratio: 0.9, on: gaussianLayers(4, 6) },
       mutants: {
         '(1 + 1/n)^(-N/2)': {
           counterexample: gaussianLayers(4, 6),

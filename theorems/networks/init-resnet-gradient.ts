@@ -34,7 +34,7 @@ export default theorem({
     upper: {
       claim: 'E[|J_N - I_d|_F^2/d] <= (1 + alpha^2)^N - 1',
       provenance: { published: 'marion2025, Proposition 8', versionRead: 'JMLR 26' },
-      attainedAt: on({ x: [1, -0.5], N: 2, alpha: 0.7, s: 1, delta: 0.5 }),
+      tightness: { ratio: 1, on: on({ x: [1, -0.5], N: 2, alpha: 0.7, s: 1, delta: 0.5 }) },
       mutants: { 'N*alpha^2': 'claims that the change grows only linearly with the depth' },
     },
     lower: {

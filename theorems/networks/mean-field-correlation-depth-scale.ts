@@ -61,7 +61,7 @@ export default theorem({
         derived:
           'By Mehler’s formula, a layer maps the correlation by a power series with nonnegative coefficients, which has the value 1 and the slope chi at 1. It is convex on [0, 1], so d+ <= chi d.',
       },
-      tightness: { 0.99: orderedPhase() },
+      tightness: { ratio: 0.99, on: orderedPhase() },
       mutants: { 'chi^(2*k)*start': 'squares the factor chi of each layer' },
     },
     chaos: {
@@ -71,7 +71,7 @@ export default theorem({
         derived:
           'That series is a probability generating function with second derivative kappa at 1. The second-moment inequality gives 1/d+ <= 1/(chi d) + kappa/chi^2. Unroll the recursion.',
       },
-      tightness: { 0.99: orderedPhase() },
+      tightness: { ratio: 0.99, on: orderedPhase() },
       mutants: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the second-order term' },
     },
   },

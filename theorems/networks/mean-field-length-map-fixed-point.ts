@@ -52,7 +52,7 @@ export default theorem({
           'Given the earlier layers, the preactivations are normal with the variance V, so the next V has the mean F(V) = sw2 E[tanh(sqrt(V) z)^2] + sb2. The derivative of tanh(sqrt(s))^2 is tanh(x)/(x cosh(x)^2) at x = sqrt(s), which is positive and decreasing. So F is increasing and concave, and by Jensen’s inequality and induction E[F(V)] <= F(E[V]) <= F(q), the next q.',
       },
       samplingBound: 'sb2 <= variance <= sw2 + sb2',
-      tightness: { 0.9: tanhNetwork(16, 3) },
+      tightness: { ratio: 0.9, on: tanhNetwork(16, 3) },
       mutants: { 'sb2 + (q - sb2)/2': 'halves the contribution of the weights to the variance' },
       without: {
         'normal weights': {

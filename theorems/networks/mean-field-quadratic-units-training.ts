@@ -95,7 +95,7 @@ export default theorem({
         derived:
           'At any width, Q = P^-1 solves the same linear equation dQ/dt = 2 I - Q Y - Y Q. So Q is a congruence of its initial value plus a positive semidefinite matrix that does not depend on it. Neither operation increases the ratio of two quadratic forms.',
       },
-      tightness: { 0.95: wideNetwork(0.5) },
+      tightness: { ratio: 0.95, on: wideNetwork(0.5) },
       mutants: {
         'start^exp(-3*t)': {
           counterexample: wideNetwork(0.5),

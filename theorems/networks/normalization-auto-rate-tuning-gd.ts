@@ -45,7 +45,7 @@ export default theorem({
         derived:
           'Let N = |x|^2/|x0|^2. Since |∇f(x)| <= L/|x|, a step adds at most h^2/N, so N <= 1 + h^2 when it first reaches h. From then on the descent lemma applies, and a step lowers f by at least eta |∇f(x)|^2/2. On the sphere f varies by at most pi^2 L/4, so N gains at most pi^2 h/2.',
       },
-      tightness: { 0.24: planarRayleighQuotient(1000, 1) },
+      tightness: { ratio: 0.24, on: planarRayleighQuotient(1000, 1) },
       mutants: {
         '(1 + pi^2*h/2)*size^2': {
           counterexample: planarRayleighQuotient(1000, 1),

@@ -34,7 +34,7 @@ export default theorem({
       claim: 'kappa(D*A*D) <= kappa(S*A*S) when d == 2',
       provenance: { conjectured: true },
       summary: 'two features have no better scale',
-      attainedAt: on({ X: rows('1 0.6; 0 0.8'), s: [1, 1] }),
+      tightness: { ratio: 1, on: on({ X: rows('1 0.6; 0 0.8'), s: [1, 1] }) },
       mutants: {
         'kappa(A) <= kappa(S*A*S) when d == 2': {
           counterexample: on({ X: rows('1 0; 0 0.1'), s: [0.1, 1] }),

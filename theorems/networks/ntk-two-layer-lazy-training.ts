@@ -77,7 +77,7 @@ export default theorem({
       claim: 'max_l max(|U_{k,l} - S_l|, |V_{k,l} - S_l|) <= 2*sqrt(n/m)*|y|/lambda when m >= 64*n^3*|y|^2/lambda^4',
       summary: 'the distance that a unit moves',
       provenance: { derived: 'Sum the geometric series in the derivation of the first claim.' },
-      tightness: { 0.49: on(oneExample(1, 3), { k: 19, eta: 0.5 }) },
+      tightness: { ratio: 0.49, on: on(oneExample(1, 3), { k: 19, eta: 0.5 }) },
       mutants: { '2*sqrt(n)/m*|y|/lambda': 'claims that a unit moves by O(1/m) instead of O(1/sqrt(m))' },
     },
   },

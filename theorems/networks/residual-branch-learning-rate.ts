@@ -62,14 +62,14 @@ export default theorem({
         derived:
           'At a minimum the Hessian is J^T J, and the block of J for layer l has a norm of at most a prod_{j != l} (1 + a |W_j|) <= a exp(a sqrt(N) R).',
       },
-      attainedAt: identicalLayers(0),
+      tightness: { ratio: 1, on: identicalLayers(0) },
       mutants: { 'a^2*N*exp(a*sqrt(N)*R)': { counterexample: identicalLayers(1), reason: 'halves the exponent' } },
     },
     below: {
       claim: 'sharpness >= a^2*N*s^(2 - 2/N)',
       summary: 'a lower bound at every minimum',
       provenance: { derived: 'Rescale the lower bound of Mulayoff and Michaeli for the layers I + a W_l by a^2.' },
-      attainedAt: identicalLayers(1),
+      tightness: { ratio: 1, on: identicalLayers(1) },
       mutants: { 'a*N*s^(2 - 2/N)': 'replaces a^2 by the branch scale a' },
     },
   },

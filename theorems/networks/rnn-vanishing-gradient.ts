@@ -38,7 +38,7 @@ export default theorem({
     'By the chain rule the Jacobian is a product of $T$ weight matrices and $T$ diagonal matrices of activation ' +
     'derivatives. The norm of a product is at most the product of the norms.',
 
-  attainedAt: jordanBlock(0.95, 0, 12),
+  tightness: { ratio: 1, on: jordanBlock(0.95, 0, 12) },
   mutants: {
     '(gamma*rho(W))^T': {
       counterexample: jordanBlock(0.9, 1, 5),

@@ -43,7 +43,7 @@ export default theorem({
           'Direction i <= N keeps the fraction (1 - i^(-a))^(2 t) >= 1 - 2 t i^(-a) of its loss, and the others keep all. So each i > m = min(N, (4 t)^(1/a)) keeps at least i^(-b)/4. As m^(1 + a) <= 4 N t, we have m <= n, and the sum is at least the integral of x^(-b)/4 from n + 1.',
       },
       summary: 'no split of the compute gets below a power law',
-      tightness: { 0.45: on(powerLawModel(10, 250), { a: 3, b: 1.2 }) },
+      tightness: { ratio: 0.45, on: on(powerLawModel(10, 250), { a: 3, b: 1.2 }) },
       mutants: {
         '(n + 1)^(1 - b)/(b - 1)': { counterexample: powerLawModel(100, 2500), reason: 'four times the lower bound' },
       },
@@ -55,7 +55,7 @@ export default theorem({
           'The directions i > N hold at most the integral of x^(-b)/2 from N. As N <= n means 4 t >= N^a, each of the other N keeps at most N^(-b) u^(b/a) exp(-u/2)/2, where u = (N/i)^a. This is largest at u = 2 b/a.',
       },
       summary: 'and the size n reaches it, up to a constant',
-      tightness: { 0.7: powerLawModel(100, 3000) },
+      tightness: { ratio: 0.7, on: powerLawModel(100, 3000) },
       mutants: {
         'when N >= 1': {
           counterexample: powerLawModel(300, 3),

@@ -39,7 +39,7 @@ export default theorem({
   proofIdea:
     'By the chain rule the Jacobian is a product of the layers and of diagonal matrices of activation derivatives. ' +
     'The derivative of a sigmoid is $s(1 - s) \\le 1/4$.',
-  attainedAt: [steepest(1), steepest(6)],
+  tightness: { ratio: 1, on: [steepest(1), steepest(6)] },
   mutants: {
     '(prod_{l<=N} |W_l|_2)/4^(N + 1)': 'has N + 1 factors 1/4 for N layers',
     '4^(-N)': 'omits the norms of the weights, as if large weights could not prevent the decay',

@@ -20,7 +20,7 @@ export default theorem({
   symbols: { N: 'depth', W: 'layers before normalization', u: 'activations for x', v: 'activations for y' },
   claim: '|u_N - v_N| <= |x - y|',
   provenance: { published: 'miyato2018, equations (7) and (8)', versionRead: 'ICLR 2018' },
-  attainedAt: rankOneLayers(),
+  tightness: { ratio: 1, on: rankOneLayers() },
   mutants: { '|x - y|/sqrt(d)': 'claims the constant of a layer with the largest singular value 1/sqrt(d)' },
   without: {
     'the spectral norm': {

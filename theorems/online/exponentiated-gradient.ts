@@ -29,7 +29,10 @@ export default theorem({
       claim: 'avgRegret <= R*(log(d)/(eta*k) + eta*G^2/2) when k >= 1',
       summary: 'for every step size',
       provenance: { published: 'bubeck2015, Theorem 4.2' },
-      tightness: { 0.98: oneBestExpert(100, 0.16), 0.88: alternatingExperts(100, 3.5) },
+      tightness: [
+        { ratio: 0.98, on: oneBestExpert(100, 0.16) },
+        { ratio: 0.88, on: alternatingExperts(100, 3.5) },
+      ],
       mutants: {
         'R*log(d)/(eta*k)': 'omits the term proportional to the step size',
         'R*(log(d)/(eta*k) + 0.88*eta*G^2/2)': 'a second term that is 12% smaller',
@@ -41,7 +44,7 @@ export default theorem({
       claim: 'avgRegret <= R*G*sqrt(2*log(d)/T) * (scale + 1/scale)/2 when k == T',
       summary: 'with a multiple of the best step size',
       provenance: { published: 'bubeck2015, Theorem 4.2' },
-      tightness: { 0.45: oneBestExpert(50) },
+      tightness: { ratio: 0.45, on: oneBestExpert(50) },
       mutants: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'claims the rate O(1/T)' },
     },
   },

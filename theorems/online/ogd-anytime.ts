@@ -48,7 +48,7 @@ export default theorem({
       reason: 'since $\\sum_{t=1}^{k} 1/\\sqrt t \\le 2\\sqrt k$',
     },
   ],
-  tightness: { 0.66: on(linearOnInterval([1]), { T: 1 }) },
+  tightness: { ratio: 0.66, on: on(linearOnInterval([1]), { T: 1 }) },
   mutants: {
     '0.6*diam*G*sqrt(k)': 'replaces 1.5 by 0.6, which is below the worst-case regret of the first round',
     '0.1*diam*G*sqrt(k)': 'a fifteenth of the bound',

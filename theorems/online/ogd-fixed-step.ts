@@ -30,7 +30,7 @@ export default theorem({
     conclusion: { scale: '2*eta' },
   },
 
-  attainedAt: [1, 2, 3, 4].map(coordinateLosses),
+  tightness: { ratio: 1, on: [1, 2, 3, 4].map(coordinateLosses) },
   mutants: {
     'diam^2/(4*eta) + eta*G^2*k/4': 'half the bound',
     'eta*G^2*k/2': 'omits the term of the diameter',

@@ -18,7 +18,7 @@ export default theorem({
     'Expand the squared distance to the fixed decision. With steps $1/(\\mu t)$ strong convexity cancels all ' +
     'distances. The squared steps leave a harmonic sum.',
 
-  attainedAt: on(squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: -1 }), { T: 1 }),
+  tightness: { ratio: 1, on: on(squaredOnInterval({ mu: 1, radius: 1, targets: [1], start: -1 }), { T: 1 }) },
   mutants: {
     'G^2/(2*mu)': {
       counterexample: on(squaredOnInterval({ mu: 1, radius: 1, targets: [1, -1], start: -1 }), { T: 300 }),

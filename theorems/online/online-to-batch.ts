@@ -31,7 +31,7 @@ export default theorem({
         step: { 'convex(x, x*)': '1' },
         conclusion: { scale: 'k', 'jensen(mean_{j<k} x_j)': 'k' },
       },
-      attainedAt: on(absoluteValue, { c: 0.1, T: 5 }),
+      tightness: { ratio: 1, on: on(absoluteValue, { c: 0.1, T: 5 }) },
       mutants: { '0.95*E[linearRegret]/k': 'claims a gap 5% below the average regret' },
     },
     rate: {
@@ -44,7 +44,7 @@ export default theorem({
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j<k} x_j)': '2*eta*k' },
       },
       summary: 'so the regret of online gradient descent gives SGD the rate 1/sqrt(T)',
-      attainedAt: on(absoluteValue, { c: 1, T: 1 }),
+      tightness: { ratio: 1, on: on(absoluteValue, { c: 1, T: 1 }) },
       mutants: {
         '(c + 1/c)*R*G/(2*T)': { counterexample: on(absoluteValue, { c: 1, T: 16 }), reason: 'claims the rate O(1/T)' },
       },

@@ -39,7 +39,7 @@ export default theorem({
     'their squared norm by at most $R^2$. So $M$ mistakes give $M\\gamma \\le R\\sqrt{M}$.',
 
   testRanges: { T: '1..12', d: '1..4', X: '[-1, 1]^(T x d)', u: '[-1, 1]^d' },
-  attainedAt: [orthogonalExamples(1), orthogonalExamples(4)],
+  tightness: { ratio: 1, on: [orthogonalExamples(1), orthogonalExamples(4)] },
   mutants: { 'R/gamma': 'claims the square root of the bound' },
 });
 

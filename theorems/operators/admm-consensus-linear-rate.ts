@@ -46,7 +46,7 @@ export default theorem({
     step: { invariant: 'q^2', 'interpolation@each(x_i+, x*)': '2*q/rho', 'interpolation@each(x*, x_i+)': '2*q/rho' },
   },
 
-  attainedAt: [twoWorkers(0, 4), twoWorkers(1, 0.3)],
+  tightness: { ratio: 1, on: [twoWorkers(0, 4), twoWorkers(1, 0.3)] },
   mutants: {
     '(rho/(mu + rho))^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)':
       'omits the factor L/(L + rho), which dominates for a small penalty',

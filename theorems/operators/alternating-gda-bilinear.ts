@@ -70,7 +70,7 @@ export default theorem({
     bounded: {
       claim: '|u_k|^2 + |v_k|^2 <= Q_0/(1 - c/2)',
       provenance: { conjectured: true },
-      attainedAt: scalarGame(0.5, 0),
+      tightness: { ratio: 1, on: scalarGame(0.5, 0) },
       mutants: { 'Q_0/(1 - c/2.2)': 'replaces c/2 by c/2.2 in the denominator' },
       without: {
         c: {
@@ -84,7 +84,7 @@ export default theorem({
       claim: '|u_k|^2 + |v_k|^2 >= Q_0/(1 + c/2)',
       provenance: { conjectured: true },
       summary: 'and never arrive',
-      attainedAt: scalarGame(0.5, 0, -1),
+      tightness: { ratio: 1, on: scalarGame(0.5, 0, -1) },
     },
   },
   proofIdea: 'A round is two shears, which keep this quadratic form, as multiplying out shows.',

@@ -46,7 +46,7 @@ export default theorem({
     },
   },
 
-  attainedAt: [linearPenalty, zeroProximalPoint],
+  tightness: { ratio: 1, on: [linearPenalty, zeroProximalPoint] },
   mutants: {
     '1/(1 + eta*mu) * moved_{k-1}': 'omits the factor eta L/(1 + eta L), which dominates for large step sizes',
     'eta*L/(1 + eta*L) * moved_{k-1}': 'omits the factor 1/(1 + eta mu), which dominates for small step sizes',

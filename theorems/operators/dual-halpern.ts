@@ -19,7 +19,7 @@ export default theorem({
     'Its steps are those of Halpern’s iteration, mirrored in time. The proof adds the inequalities between the last ' +
     'point and each earlier one, where Halpern’s takes those between neighbors.',
 
-  attainedAt: ({ T }) => reflectedAbsoluteValues({ weights: [1 / (T + 1)], start: [1] }),
+  tightness: { ratio: 1, on: ({ T }) => reflectedAbsoluteValues({ weights: [1 / (T + 1)], start: [1] }) },
   mutants: {
     '2*D/(T + 2)': 'claims the bound for T + 1 iterations',
     '2*D/(k + 1) when k >= 1': 'claims the bound at every iteration instead of only the last',

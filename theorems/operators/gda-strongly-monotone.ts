@@ -32,7 +32,10 @@ export default theorem({
           'lipschitz-operator@A(x, x*)': 'eta^2',
         },
       },
-      attainedAt: [dampedRotation(0.1, 1, 1, 30), dampedRotation(1, 1, 0.5, 10), dampedRotation(2, 0.3, 1.5, 5)],
+      tightness: {
+        ratio: 1,
+        on: [dampedRotation(0.1, 1, 1, 30), dampedRotation(1, 1, 0.5, 10), dampedRotation(2, 0.3, 1.5, 5)],
+      },
       mutants: {
         '(1 - mu/L)^(2*k) * D^2': 'claims the contraction factor of gradient descent on a strongly convex function',
         '(1 - mu^2/L^2)^(2*k) * D^2': 'squares the contraction factor of the optimal step size',

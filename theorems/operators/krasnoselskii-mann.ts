@@ -34,7 +34,7 @@ export default theorem({
     conclusion: { scale: '(k + 1)/4', 'nonexpansive@T(x*, x)': '1/2' },
   },
 
-  attainedAt: ({ T }) => worstCaseRotation(T),
+  tightness: { ratio: 1, on: ({ T }) => worstCaseRotation(T) },
   mutants: {
     '2*D*sqrt((k/(k + 1))^(k + 1) / (k + 1))': 'replaces the exponent k by k + 1',
     '2*D/(k + 1)': 'claims the rate O(1/k) of the Halpern iteration',

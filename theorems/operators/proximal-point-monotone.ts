@@ -28,7 +28,10 @@ export default theorem({
     conclusion: { scale: 'T', 'monotone@A(x*, x)': '2*eta' },
   },
 
-  attainedAt: [worstCaseRotation(2), worstCaseRotation(5), worstCaseRotation(10), worstCaseRotation(30, 0.3)],
+  tightness: {
+    ratio: 1,
+    on: [worstCaseRotation(2), worstCaseRotation(5), worstCaseRotation(10), worstCaseRotation(30, 0.3)],
+  },
   mutants: {
     'D*sqrt((1 - 1/k)^k / k)': 'replaces the exponent k - 1 by k',
     'D/k': 'claims the rate O(1/k) of convex minimization',

@@ -73,7 +73,7 @@ export default theorem({
         derived:
           'By hypothesis, the term t of the sum in the claim `steps` is at most 2 (L_t - L_{t+1})/eta. These bounds telescope.',
       },
-      attainedAt: zeroFirstLayer(0.499999),
+      tightness: { ratio: 1, on: zeroFirstLayer(0.499999) },
       mutants: { '2*eta^2*(L_0 - L_k)': 'claims a total drift of order eta^2 instead of eta' },
       without: {
         'linear units': {
@@ -93,7 +93,7 @@ export default theorem({
           'Both W_{j+1}^T G_{j+1} and G_j W_j^T equal B_j H_j^T. So the terms of first order in eta cancel, and a step changes D by eta^2 (G_{j+1}^T G_{j+1} - G_j G_j^T). Use the triangle inequality and |G^T G|_F <= |G|_F^2.',
       },
       summary: 'as a step changes it only by its square',
-      attainedAt: zeroFirstLayer(0.1),
+      tightness: { ratio: 1, on: zeroFirstLayer(0.1) },
       mutants: { 'eta^2*sum_{t=0}^{k-1} (|G_{t,j}|_F^2 + |G_{t,j+1}|_F^2)/2': 'half the bound' },
     },
   },

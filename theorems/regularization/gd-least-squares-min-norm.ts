@@ -57,7 +57,7 @@ export default theorem({
           },
         ],
       },
-      attainedAt: [smallestCurvature(0.5, 10), smallestCurvature(1, 20), largestCurvature(1.9, 10)],
+      tightness: { ratio: 1, on: [smallestCurvature(0.5, 10), smallestCurvature(1, 20), largestCurvature(1.9, 10)] },
       mutants: {
         'max(abs(1 - 1.01*eta*mu), abs(1 - eta*L))^k*D': 'replaces mu by 1.01 mu',
         'abs(1 - eta*mu)^k*D': 'omits the factor |1 - eta L|, which dominates for large step sizes',
@@ -88,7 +88,7 @@ export default theorem({
           'range-interpolation(x+, x*)': 'eta*mu',
         },
       },
-      attainedAt: smallestCurvature(0.5, 10),
+      tightness: { ratio: 1, on: smallestCurvature(0.5, 10) },
       mutants: { '(1 - eta*mu)^(3*k)*Delta': 'replaces the exponent 2k by 3k' },
     },
   },

@@ -54,7 +54,10 @@ export default theorem({
     'this penalty lacks it too. The rest is Taylor’s remainder, along which the gradient grows by $e^{\\eta L}$ at ' +
     'most.',
 
-  tightness: { 0.95: scalarQuadratic, 0.85: inflectionPoint },
+  tightness: [
+    { ratio: 0.95, on: scalarQuadratic },
+    { ratio: 0.85, on: inflectionPoint },
+  ],
   mutants: {
     'eta^3*L^2*G/3*exp(5*eta*L/2)': 'omits the term of the Lipschitz constant M of the Hessian',
     'eta^4*L*(L^2*G/3 + M*G^2/12)*exp(5*eta*L/2)': 'claims an error of order eta^4 instead of eta^3',

@@ -39,7 +39,7 @@ export default theorem({
     'The logits $b$ predict $y$, as they differ by the logarithm of $y_1/y_2$. Cross-entropy is the entropy of $y$, ' +
     'plus its relative entropy to $p$. Pinsker’s inequality bounds that from below.',
 
-  attainedAt: optimalLogits,
+  tightness: { ratio: 1, on: optimalLogits },
   mutants: {
     'log(d)': {
       counterexample: optimalLogits,

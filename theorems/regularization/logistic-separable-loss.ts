@@ -42,7 +42,7 @@ export default theorem({
   proofIdea:
     'The loss is convex and $1/4$-smooth, so descent does as well as any point $v$, up to $\\|v\\|^2/(2\\eta T)$. ' +
     'Take $v$ normal to the plane, of length $\\log(T)/\\gamma$: its loss is at most $1/T$.',
-  tightness: { 0.68: on(singleExample(0.01), { T: 1 }) },
+  tightness: { ratio: 0.68, on: on(singleExample(0.01), { T: 1 }) },
   mutants: {
     '1/T': 'omits the term log(T)^2, which accounts for the distance to weights with a small loss',
     'exp(-gamma^2*eta*T/4)': { counterexample: singleExample(4), reason: 'claims a linear rate' },

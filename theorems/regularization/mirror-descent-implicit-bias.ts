@@ -54,7 +54,7 @@ export default theorem({
     'examples. So $\\nabla\\psi(w_k) - s$ is at a right angle to $v - w_k$. That is the gradient of the convex ' +
     'function $\\psi(w) - \\langle s, w\\rangle$, which lies above its tangent.',
 
-  attainedAt: singleExample,
+  tightness: { ratio: 1, on: singleExample },
   mutants: {
     '|w_k| <= |v| when |s| == 0': {
       counterexample: singleExample,

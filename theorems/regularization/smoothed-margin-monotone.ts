@@ -41,7 +41,7 @@ export default theorem({
       claim: 'rise >= L*|v - <w, v>/|w|^2*w|^2/<w, v>',
       provenance: { published: 'lyu2020, Theorem 4.1 and Lemma 5.1' },
       scale: '1',
-      attainedAt: on({ w: [3, 0], G: [[1, 1]], L: 2 }),
+      tightness: { ratio: 1, on: on({ w: [3, 0], G: [[1, 1]], L: 2 }) },
       mutants: {
         'rise <= 0': { counterexample: twoExamples, reason: 'claims that the smoothed margin never increases' },
       },
@@ -50,7 +50,7 @@ export default theorem({
       claim: 'min_i q_i - log(n) <= log(1/l)',
       provenance: { published: 'lyu2020, Theorem 4.1 and Lemma 5.1' },
       summary: 'the true margin is at most log(n)/|w|^L above the smoothed one',
-      attainedAt: on({ w: [3, 0], G: rows('1 1; 1 -1'), L: 1 }),
+      tightness: { ratio: 1, on: on({ w: [3, 0], G: rows('1 1; 1 -1'), L: 1 }) },
       mutants: { 'min_i q_i <= log(1/l)': 'omits the term log(n), as if the total loss were the largest single loss' },
     },
   },

@@ -53,7 +53,7 @@ export default theorem({
     apart: {
       claim: '|u - v|^2 >= (eta*lambda)^2*|w|^2*(1 - cosine^2)',
       provenance: { conjectured: true },
-      attainedAt: on({ w: [1, 1], g: [1, 0], s: [1, 0.5], eta: 0.5, lambda: 1, c: 0.6 }),
+      tightness: { ratio: 1, on: on({ w: [1, 1], g: [1, 0], s: [1, 0.5], eta: 0.5, lambda: 1, c: 0.6 }) },
       mutants: {
         '(eta*lambda)^2*|w|^2*(1 - cosine^2/2)':
           'claims that the two updates differ even if all coordinates have the same scale',

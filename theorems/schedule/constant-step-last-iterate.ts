@@ -23,8 +23,10 @@ export default theorem({
     anyRate: {
       claim: 'gap <= D*G*sqrt((1 + log(T)/4)/(T + 1)) * (c + 1/c)/2 when k == T',
       provenance: { derived: 'docs/explanation/derivations.md#constant-steps' },
-      attainedAt: on(worstCaseInstanceFor(optimalStepSize, { T: 1 }), { c: 1, T: 1 }),
-      tightness: { 0.95: on(worstCaseInstanceFor(optimalStepSize, { T: 40 }), { c: 1, T: 40 }) },
+      tightness: [
+        { ratio: 1, on: on(worstCaseInstanceFor(optimalStepSize, { T: 1 }), { c: 1, T: 1 }) },
+        { ratio: 0.95, on: on(worstCaseInstanceFor(optimalStepSize, { T: 40 }), { c: 1, T: 40 }) },
+      ],
       mutants: {
         'D*G/sqrt(T + 1) * (c + 1/c)/2': 'omits the logarithm, as in the bound for the averaged iterate',
         'D*G*sqrt((1 + log(T)/8)/(T + 1)) * (c + 1/c)/2': 'halves the logarithmic term',

@@ -36,7 +36,7 @@ export default theorem({
           'Let D = G = 1. The upper bound of docs/explanation/derivations.md#any-schedule is (1/R + R)/2 - A for every R >= M. Both M and A are proportional to the step sizes, so here they are c M0 and c A0. Take R = c M0.',
       },
       summary: 'a peak off by a factor 2 costs a quarter more',
-      attainedAt: ({ c, T }) => worstCase(Math.max(c, 0.75), T),
+      tightness: { ratio: 1, on: ({ c, T }) => worstCase(Math.max(c, 0.75), T) },
       mutants: {
         'D*G/sqrt(T + 1) * (c/0.96 + 0.96/c)/2':
           'claims the bound of linear decay, with the optimal peak moved to c = 0.96',

@@ -36,7 +36,7 @@ export default theorem({
       claim: 'gap <= D*G*((1 - r)/(4*A0) + r*A0/(1 - r)) when k == T',
       provenance: { derived: 'docs/explanation/derivations.md#powers-of-linear-decay' },
       summary: 'at any peak; the least value of this is the first bound',
-      tightness: { 0.99: [worstCase(2, 0.21), worstCase(3, 0.255)] },
+      tightness: { ratio: 0.99, on: [worstCase(2, 0.21), worstCase(3, 0.255)] },
       mutants: { 'D*G*sqrt(r)': 'omits the penalty for a mistuned peak step size' },
     },
   },

@@ -32,7 +32,7 @@ export default theorem({
       provenance: {
         derived: 'As a <= 1/2, the last factor of the claim `above` is at most 0.86 sqrt(a), and a <= c/T.',
       },
-      tightness: { 0.4: noisyQuadratic(0.2, 120) },
+      tightness: { ratio: 0.4, on: noisyQuadratic(0.2, 120) },
       mutants: { 'exp(-c*T)*D^2 + sigma2/(h^2*T)': 'claims the noise term of order 1/T of the sample mean' },
     },
     above: {
@@ -42,7 +42,7 @@ export default theorem({
           'The j-th step size from the end is a j/h. Let P_j be the product of (1 - a i)^2 over i < j, which is at most exp(-a j (j - 1)). By sgd/any-schedule-quadratic-exact, the left side is P_{T+1} D^2 plus sigma2/h^2 times the sum of (a j)^2 P_j = w_j (P_j - P_{j+1}), with w_j = a j/(2 - a j). By parts, this is at most the sum of (w_j - w_{j-1}) P_j. Its first two terms add up to a, and each later one is at most a P_{j-1}/2. That gives at most a (1 + sum_j P_j)/2. Finally P_j <= exp(a/4 - a (j - 1/2)^2), and by Poisson summation exp(-a (j - 1/2)^2) adds up to at most sqrt(pi/a)/2.',
       },
       summary: 'in long runs the constant is sqrt(pi)/4',
-      tightness: { 0.96: noisyQuadratic(0.2, 120) },
+      tightness: { ratio: 0.96, on: noisyQuadratic(0.2, 120) },
       mutants: {
         'exp(-c*T)*D^2 + sigma2/h^2*sqrt(pi*a)/4': 'uses the asymptotic noise term for every horizon',
       },
@@ -51,7 +51,7 @@ export default theorem({
       claim: 'E[distSquared] >= sigma2/h^2*sqrt(pi*a)/4 when k == T and c*T >= 20',
       provenance: { conjectured: true },
       summary: 'and long runs leave no less',
-      tightness: { 0.98: noisyQuadratic(0.2, 120) },
+      tightness: { ratio: 0.98, on: noisyQuadratic(0.2, 120) },
       mutants: {
         'c*sigma2/(h^2*(2 - c))': 'uses the noise floor of a constant step size',
         'when k == T': {

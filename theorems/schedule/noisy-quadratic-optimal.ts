@@ -41,7 +41,7 @@ export default theorem({
         derived:
           'A step turns V = E[x^2] into (1 - eta h)^2 V + eta^2 sigma^2. The minimum over eta is 1/(1/V + h^2/sigma^2), at eta = 1/(h + sigma^2/(h V)). So each step adds at most h^2/sigma^2 to 1/V.',
       },
-      attainedAt: optimalSchedule,
+      tightness: { ratio: 1, on: optimalSchedule },
       mutants: {
         'D^2/(1 + (T - 1)*h^2*D^2/sigma^2)': {
           counterexample: optimalSchedule,

@@ -48,7 +48,7 @@ export default theorem({
   provenance: { published: 'defazio2024' },
 
   // Steps too short to reach the minimizer do better than the bound.
-  attainedAt: ({ c, T }) => worstCase(Math.max(c, 0.75), T),
+  tightness: { ratio: 1, on: ({ c, T }) => worstCase(Math.max(c, 0.75), T) },
   mutants: {
     'D*G/sqrt(T + 2) * (c + 1/c)/2': 'claims the bound for T + 1 iterations',
     'D*G/sqrt(T + 1)': 'omits the penalty for a mistuned step size',

@@ -27,7 +27,7 @@ export default theorem({
     stable: {
       claim: 'sum_{j<=k} gap_j <= ((1 - a/2)^(-2*beta/(1 - beta)) - 1)*D^2/(2*L*(eta*beta)^2) when a < 2 and beta > 0',
       provenance: { derived: 'docs/explanation/derivations.md#schedule-free-on-a-quadratic' },
-      tightness: { 0.45: scalarQuadratic(0.1, 0.5, 30) },
+      tightness: { ratio: 0.45, on: scalarQuadratic(0.1, 0.5, 30) },
       mutants: {
         'D^2/(2*eta*beta) when a < 2 and beta > 0': {
           counterexample: scalarQuadratic(1, 0.9, 10),
@@ -40,7 +40,7 @@ export default theorem({
       provenance: { derived: 'docs/explanation/derivations.md#schedule-free-on-a-quadratic' },
       assumes: ['isotropic(h)'],
       summary: 'beyond the limit the run diverges',
-      attainedAt: scalarQuadratic(3, 0, 5),
+      tightness: { ratio: 1, on: scalarQuadratic(3, 0, 5) },
       mutants: { '(a - 1)^k*D': 'claims the growth factor a - 1 of gradient descent, without the division by k + 1' },
     },
   },

@@ -35,7 +35,7 @@ export default theorem({
     'of the steps. All losses but the last cancel. The remaining terms are squared differences of gradients, with ' +
     'the right sign while no step exceeds $1/L$.',
 
-  attainedAt: (at) => huber({ L: 1, kink: 1 / (1 + 2 * totalStepSize(at)), start: 1 }),
+  tightness: { ratio: 1, on: (at) => huber({ L: 1, kink: 1 / (1 + 2 * totalStepSize(at)), start: 1 }) },
   mutants: {
     'L*D^2/(2*(1 + 2*k))': 'claims the bound of the constant step size 1/L for every schedule',
     'L*D^2/(4*(1 + 2*H))': 'half the bound',

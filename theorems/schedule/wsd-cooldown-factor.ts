@@ -36,8 +36,10 @@ export default theorem({
     'the sum of its steps by 1. Each constant step before it adds $2 + 1/M$. So $M$ comes to at least $N$, and the ' +
     'excess to at most $Q$.',
 
-  attainedAt: worstCase(11, 10),
-  tightness: { 0.98: worstCase(8, 39) },
+  tightness: [
+    { ratio: 1, on: worstCase(11, 10) },
+    { ratio: 0.98, on: worstCase(8, 39) },
+  ],
   mutants: {
     'D*G/sqrt(T + 1)*(c + 1/c)/2': 'claims the bound of linear decay for every cooldown length',
     'D*G/sqrt(N)*(c + 1/c)/2': 'omits the logarithmic factor Q',

@@ -71,7 +71,7 @@ export default theorem({
       claim: 'lambda_k <= (1 - 1/kappa)^k*lambda_0',
       summary: 'the linear rate of gradient descent holds from the start',
       provenance: { published: 'rodomanov2021' },
-      attainedAt: on({ a: [0.1, 1], z: [1, 0], phi: 1, k: 1 }),
+      tightness: { ratio: 1, on: on({ a: [0.1, 1], z: [1, 0], phi: 1, k: 1 }) },
       mutants: { '(1 - 1/kappa)^(2*k)*lambda_0': 'claims the contraction factor (1 - 1/kappa)^2' },
       without: {
         'H_0 = I/L': {

@@ -36,7 +36,7 @@ export default theorem({
     'Scaled by its diagonal, the Hessian is positive semidefinite and has the trace $d$. So its largest eigenvalue ' +
     'is at most $d$.',
 
-  attainedAt: rankOneHessian(4, 0.5),
+  tightness: { ratio: 1, on: rankOneHessian(4, 0.5) },
   mutants: {
     'when eta <= 3/d': { counterexample: rankOneHessian(4, 0.7), reason: 'allows step sizes up to 3/d instead of 2/d' },
     'when eta <= 1': { counterexample: rankOneHessian(5, 1), reason: 'allows the step size 1 of Newton’s method' },

@@ -59,7 +59,7 @@ export default theorem({
       claim: '|x + p| <= M/(2*sigma)*|x|^2 when lambda == 0',
       provenance: { derived: 'x + p = pinv(J) (J x - r), and the Taylor remainder satisfies |J x - r| <= M |x|^2/2.' },
       scale: '|x|',
-      attainedAt: scalarResidual(0),
+      tightness: { ratio: 1, on: scalarResidual(0) },
       mutants: {
         'M/2*|x|^2': 'omits the smallest singular value of the Jacobian',
         'M/(2*sigma)*|x|^3': 'claims cubic instead of quadratic convergence',
@@ -80,7 +80,7 @@ export default theorem({
       },
       scale: '|x|',
       summary: 'a fixed damping leaves a fixed fraction',
-      attainedAt: scalarResidual(0.1),
+      tightness: { ratio: 1, on: scalarResidual(0.1) },
       mutants: { 'M/(2*sigma)*|x|^2': 'claims the bound of the undamped method' },
     },
   },

@@ -28,7 +28,7 @@ export default theorem({
         derived:
           'The new gradient is the residual plus a Taylor remainder of at most M |s|^2/2, and the step satisfies |s| <= (1 + eps) |∇f(x)|/mu.',
       },
-      attainedAt: [nearMinimizer(0.5), nearMinimizer(0.1)],
+      tightness: { ratio: 1, on: [nearMinimizer(0.5), nearMinimizer(0.1)] },
       mutants: {
         quadratic: 'omits the linear term, which comes from the inexact solves',
         'eps^2*gradNorm_{k-1} + (1 + eps)^2*quadratic': 'replaces eps by eps^2 in the linear term',
@@ -38,7 +38,7 @@ export default theorem({
       claim: 'gradNorm <= quadratic when k >= 1 and eps == 0',
       provenance: { published: 'boyd2004, Section 9.5.3' },
       summary: 'near the minimum, exact steps double the correct digits',
-      tightness: { 0.99: exactSolves(0.001) },
+      tightness: { ratio: 0.99, on: exactSolves(0.001) },
       mutants: { 'M^2/mu^4*gradNorm_{k-1}^3': 'claims cubic instead of quadratic convergence' },
     },
   },

@@ -57,7 +57,7 @@ export default theorem({
     quadratic: {
       claim: '|P_N - Y|_2 <= |1 - h|*|R|_2 + (h*|R|_2)^2/s when h*|R|_2 <= s',
       provenance: { derived: 'In the second claim, (1 + t/N)^N - 1 - t <= exp(t) - 1 - t <= t^2 for t <= 1.' },
-      tightness: { 0.85: scalarLayers(1, 0.5) },
+      tightness: { ratio: 0.85, on: scalarLayers(1, 0.5) },
       mutants: {
         '|1 - h|*|R|_2': {
           counterexample: scalarLayers(3, 1),
@@ -76,7 +76,7 @@ export default theorem({
         derived:
           'The step replaces W_l by A_l (I - (h/N) A_N^-1 R) A_{l-1}^-1, so the product telescopes to A_N (I - (h/N) A_N^-1 R)^N. Expand the power and bound each term by its norm.',
       },
-      attainedAt: [scalarLayers(1, 0.5), scalarLayers(3, 1)],
+      tightness: { ratio: 1, on: [scalarLayers(1, 0.5), scalarLayers(3, 1)] },
     },
   },
   scale: '1',

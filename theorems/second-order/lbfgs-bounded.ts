@@ -41,7 +41,7 @@ export default theorem({
         derived:
           'The inverse of H_0 is |y|^2/<s, y> <= kappa times the identity. Each update of the inverse subtracts a positive semidefinite matrix and adds one of norm |y|^2/<s, y> <= kappa.',
       },
-      tightness: { 0.9: largeAnglePair([-0.6, 0.8]) },
+      tightness: { ratio: 0.9, on: largeAnglePair([-0.6, 0.8]) },
       mutants: { '1/kappa': 'claims the lower bound 1/L of the exact inverse Hessian' },
     },
     above: {

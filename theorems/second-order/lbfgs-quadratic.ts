@@ -19,7 +19,7 @@ export default theorem({
   proofIdea:
     'In the norm of the Hessian, an update replaces the matrix by the identity along the step, and compresses the ' +
     'rest. So its condition number stays below $\\kappa$, however many pairs are stored.',
-  tightness: { 0.98: valley },
+  tightness: { ratio: 0.98, on: valley },
   mutants: { '(1 - 5*c/kappa)^k*Delta': { counterexample: valley, reason: 'claims 2.5 times the decrease' } },
   testRanges: { T: '1..12', m: '1..5' },
   notes: 'This is the order of gradient descent. For the order sqrt(kappa), see second-order/lbfgs-equals-cg.',

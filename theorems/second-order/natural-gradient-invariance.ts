@@ -60,7 +60,7 @@ export default theorem({
     b: '[-1, 1]^d',
     c: '[-1, 1]^d',
   },
-  attainedAt: on({ S: rows('1; 0.5; -1'), g: [1], eta: 0.1, A: [[2]], b: [1], c: [0.2] }),
+  tightness: { ratio: 1, on: on({ S: rows('1; 0.5; -1'), g: [1], eta: 0.1, A: [[2]], b: [1], c: [0.2] }) },
   mutants: { 'M/2*|v|^3': 'claims an error of third order' },
   without: {
     'the Fisher matrix': {

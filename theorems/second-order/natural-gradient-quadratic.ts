@@ -46,7 +46,7 @@ export default theorem({
     upper: {
       claim: 'E[h(w_k)] <= (1 - (1 - a)^(2*k))*level + (1 - b)^(2*k)*h(z)',
       provenance: { published: 'martens2020, Theorem 5', versionRead: 'JMLR 21' },
-      attainedAt: scalarQuadratic(),
+      tightness: { ratio: 1, on: scalarQuadratic() },
       mutants: {
         '(1 - (1 - a)^(2*k))*alpha/4*tr(B^-1*Sigma) + (1 - b)^(2*k)*h(z)':
           'uses the small-step approximation of the noise floor',

@@ -22,7 +22,7 @@ export default theorem({
     decrease: {
       claim: 'gap + s*(before - log(1 + before)) <= gap_{k-1} when k >= 1',
       provenance: { published: 'nesterov2018, Theorem 5.1.15' },
-      attainedAt: barrier(3),
+      tightness: { ratio: 1, on: barrier(3) },
       mutants: { 'gap + s*before^2/2 <= gap_{k-1}': 'claims the decrease of a full Newton step on a quadratic' },
       without: {
         'self-concordant': {
@@ -36,14 +36,14 @@ export default theorem({
       claim: 'gap + s*r <= -s*log(1 - r) when r < 1',
       summary: 'near the minimizer, the decrement bounds the gap',
       provenance: { published: 'nesterov2018, Theorem 5.2.1' },
-      attainedAt: barrier(0.5),
+      tightness: { ratio: 1, on: barrier(0.5) },
       mutants: { 'gap <= s*r^2/2': 'claims the value lambda^2/2 of a quadratic' },
     },
     next: {
       claim: 'r <= before^2*(2 + before)/(1 + before) when k >= 1',
       summary: 'the decrement converges quadratically',
       provenance: { published: 'nesterov2018' },
-      tightness: { 0.9: barrier(0.99) },
+      tightness: { ratio: 0.9, on: barrier(0.99) },
       mutants: {
         'before^2': 'omits the factor (2 + lambda)/(1 + lambda), which is close to 2 for a small decrement lambda',
       },

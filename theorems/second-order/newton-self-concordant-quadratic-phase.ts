@@ -27,7 +27,7 @@ export default theorem({
     'The new gradient is the change of the Hessian along the step, which self-concordance bounds by ' +
     '$\\lambda^2/(1 - \\lambda)$ in the old norm. The new norm is at most $1/(1 - \\lambda)$ times as large.',
 
-  tightness: { 0.95: barrier(0.99) },
+  tightness: { ratio: 0.95, on: barrier(0.99) },
   mutants: {
     'before^2/2': 'claims half the squared decrement, although a logarithmic barrier attains the full square',
     'before^3': 'claims cubic instead of quadratic convergence',

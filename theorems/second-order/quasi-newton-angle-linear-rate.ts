@@ -37,7 +37,7 @@ export default theorem({
       'orthogonal-step': '1',
     },
   },
-  tightness: { 0.9: rotatedDirection(0.3) },
+  tightness: { ratio: 0.9, on: rotatedDirection(0.3) },
   mutants: {
     '(1 - mu/L)^k * Delta': 'omits the factor cos^2(theta)',
     'q^(2*k) * Delta': 'squares the contraction factor',

@@ -32,7 +32,7 @@ export default theorem({
     'costs at most $b^2$ times that of SGD. The rest is the proof for SGD.',
 
   testRanges: { T: '1..5', a: '[0.2, 1]', b: '[1, 5]' },
-  attainedAt: noisyQuadratic(1, { a: 1, eta: 'a/(L*b^2)', T: 5 }),
+  tightness: { ratio: 1, on: noisyQuadratic(1, { a: 1, eta: 'a/(L*b^2)', T: 5 }) },
   mutants: {
     '(1 - eta*mu*a)^k*Delta': 'omits the error floor',
     'floor + (1 - eta*mu*b)^k*(Delta - floor)': {

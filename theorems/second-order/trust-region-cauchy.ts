@@ -37,7 +37,7 @@ export default theorem({
     'Along the gradient the model is a quadratic with the slope $\\|g\\|$ and a curvature of at most $\\|B\\|$. Up ' +
     'to the length $\\|g\\|/\\|B\\|$ it keeps half of the first-order decrease.',
 
-  attainedAt: on({ A: rows('1 0; 0 0.05'), g: [1, 0], R: 5 }),
+  tightness: { ratio: 1, on: on({ A: rows('1 0; 0 0.05'), g: [1, 0], R: 5 }) },
   mutants: {
     '|g|*min(R, |g|/|B|_2)': 'omits the factor 1/2',
     '|g|*R/2': 'omits the limit |g|/|B| that the curvature of the model imposes',

@@ -50,7 +50,7 @@ export default theorem({
           'By the descent lemma every t <= 2 (1 - c)/L passes the test, so the search ends with some t >= A that passes it. As x* minimizes f_i, c t |∇f_i(x)|^2 <= f_i(x) - f_i(x*). With mu_i-strong convexity, expanding the square gives |x+ - x*|^2 <= (1 - mu_i A) |x - x*|^2 - (2 - 1/c) A (f_i(x) - f_i(x*)). Drop the last term, and average over i.',
       },
       assumes: ['mean-strongly-convex(mu)'],
-      tightness: { 0.99: on(oneCurvedComponent, { b: 0.7, h: 0.05, T: 1 }) },
+      tightness: { ratio: 0.99, on: on(oneCurvedComponent, { b: 0.7, h: 0.05, T: 1 }) },
       mutants: {
         '(1 - mu*min(cap, 2*(1 - c)/L))^k*D^2': {
           counterexample: on(oneCurvedComponent, { h: 1.1 }),

@@ -58,7 +58,7 @@ export default theorem({
     'the recursion with the mean Hessian telescopes. What the random Hessians add is expanded in a geometric series ' +
     'in $\\sqrt{q}$.',
 
-  tightness: { 0.85: singleExample(1, 0.9) },
+  tightness: { ratio: 0.85, on: singleExample(1, 0.9) },
   mutants: {
     '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(4*n)': 'half the bound',
     '(sigma*sqrt(d)/(1 - sqrt(gamma*R^2)))^2/(2*n)': 'omits the term of the initial distance',

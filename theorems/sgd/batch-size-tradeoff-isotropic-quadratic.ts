@@ -36,7 +36,7 @@ export default theorem({
     step: { invariant: '1 - eta*mu', 'descent(x, x+)': '1', 'strong-growth': 'L*eta^2/(2*B)', 'pl(x)': 'eta/2' },
   },
 
-  attainedAt: [noisyQuadratic(1), noisyQuadratic(4)],
+  tightness: { ratio: 1, on: [noisyQuadratic(1), noisyQuadratic(4)] },
   mutants: {
     '(1 - mu/L)^k*Delta': 'claims the rate of full-batch gradient descent',
     '(1 - mu/(L*(1 + b/B^2)))^k*Delta': 'claims a variance of order 1/B^2 instead of 1/B',

@@ -27,7 +27,7 @@ export default theorem({
     'Clipping at $\\tau$ leaves a mean square of at most $G^p \\tau^{2 - p}$, and a bias of the order ' +
     '$G^p \\tau^{1 - p}$. Put both into the proof for SGD. Step and threshold make the terms alike.',
 
-  tightness: { 0.15: on(absoluteValue, symmetricSpikes({ m: 32, size: 10, p: 1.5 }), { T: 30 }) },
+  tightness: { ratio: 0.15, on: on(absoluteValue, symmetricSpikes({ m: 32, size: 10, p: 1.5 }), { T: 30 }) },
   mutants: { '(1 + bias)*R*G*k^((1 - p)/p)/10': 'a tenth of the bound', 'R*G/(2*k)': 'claims the rate O(1/k)' },
   without: {
     'bounded-moment': {

@@ -29,7 +29,7 @@ export default theorem({
         derived:
           'Clipping moves a vector of norm r by max(0, r - tau). The quotient (r - tau)/r^p is largest at r = p tau/(p - 1), where it is tau^(1 - p) (p - 1)^(p - 1)/p^p. Use the triangle inequality.',
       },
-      attainedAt: [singleGradient(3, 1.5, 1), singleGradient(4, 2, 2)],
+      tightness: { ratio: 1, on: [singleGradient(3, 1.5, 1), singleGradient(4, 2, 2)] },
       mutants: {
         '(p - 1)^(p - 1)/p^p*moment*tau^(-p)': 'replaces tau^(1 - p) by tau^(-p)',
         'moment*tau^(1 - p)/5': 'uses the constant 1/5 for every p',
@@ -38,7 +38,7 @@ export default theorem({
     square: {
       claim: 'mean_i |c_i*x_i|^2 <= moment*tau^(2 - p)',
       provenance: { derived: 'For a vector of norm r, min(r, tau)^2 <= r^p tau^(2 - p). Take the mean.' },
-      attainedAt: singleGradient(3, 1.5, 3),
+      tightness: { ratio: 1, on: singleGradient(3, 1.5, 3) },
       mutants: {
         'moment*tau^(1 - p)': 'uses the exponent 1 - p of the bias instead of 2 - p',
         moment: 'omits the factor tau^(2 - p)',

@@ -35,7 +35,7 @@ export default theorem({
         step: { 'convex(x, x*)': '2*eta', 'bounded-second-moment': 'eta^2' },
         conclusion: { scale: '2*S1', 'jensen(sum_{j<k} eta_j*x_j)': '2*S1' },
       },
-      tightness: { 0.95: stepsToMinimizer(20) },
+      tightness: { ratio: 0.95, on: stepsToMinimizer(20) },
       mutants: { 'D^2/(2*S1)': 'omits the term of the squared step sizes', '(D^2 + G^2*S2)/(4*S1)': 'half the bound' },
     },
     decaying: {
@@ -51,7 +51,7 @@ export default theorem({
     gaps: {
       claim: 'E[(sum_{j<k} eta_j*(f(x_j) - f*))/(sum_{j<k} eta_j)] <= (D^2 + G^2*S2)/(2*S1) when k >= 1',
       provenance: { published: 'nemirovski2009, Section 2.2' },
-      attainedAt: stepsToMinimizer(20),
+      tightness: { ratio: 1, on: stepsToMinimizer(20) },
     },
   },
   proofIdea:

@@ -43,7 +43,7 @@ export default theorem({
     best: {
       claim: "E[f(0_d) - f(x)] <= |g|^4/(2*g'*H*g)/(1 + tr(H*Sigma)/(B*g'*H*g))",
       provenance: { published: 'mccandlish2018, equation (2.7)', versionRead: 'arXiv v1' },
-      attainedAt: [bestStep(1), bestStep(2), bestStep(3)],
+      tightness: { ratio: 1, on: [bestStep(1), bestStep(2), bestStep(3)] },
       mutants: { "|g|^4/(2*(g'*H*g + tr(H*Sigma)))": 'uses the bound for the batch size 1 at every batch size' },
     },
     any: {

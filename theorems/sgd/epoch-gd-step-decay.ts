@@ -22,7 +22,7 @@ export default theorem({
     'An epoch leaves a gap of at most $D^2/(2\\eta T) + \\eta G^2/2$. By strong convexity $D^2$ is at most $2/\\mu$ ' +
     'times the gap before. With half the step for twice as long, both terms halve.',
 
-  tightness: { 0.08: on(largeBox, { T: 4 }) },
+  tightness: { ratio: 0.08, on: on(largeBox, { T: 4 }) },
   mutants: {
     'G^2/(8*mu*2^k)': 'a sixteenth of the bound',
     '2*G^2/(mu*4^k)': 'claims that each epoch divides the gap by 4 instead of 2',

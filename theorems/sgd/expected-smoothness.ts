@@ -54,7 +54,7 @@ export default theorem({
           'bounded-below(x)': '2*eta*(1 - 2*eta*L)',
         },
       },
-      tightness: { 0.31: on(twoQuadratics(1, 0.1, 1, 0), { h: 1, T: 7 }) },
+      tightness: { ratio: 0.31, on: on(twoQuadratics(1, 0.1, 1, 0), { h: 1, T: 7 }) },
       mutants: {
         start: 'omits the noise floor',
         'start + noise/4': 'a quarter of the noise floor',
@@ -78,7 +78,7 @@ export default theorem({
           'strongly-convex(x*, x)': '2*eta*(1 - 2*eta*L)',
         },
       },
-      tightness: { 0.36: on(twoQuadratics(1, 0.1, 1, 0), { h: 0.5, T: 7 }) },
+      tightness: { ratio: 0.36, on: on(twoQuadratics(1, 0.1, 1, 0), { h: 0.5, T: 7 }) },
       mutants: { '(1 - eta*pace)^k*D^2 + eta*sigma2/(2*pace)': 'a quarter of the noise floor' },
     },
   },

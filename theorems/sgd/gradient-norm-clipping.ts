@@ -26,7 +26,7 @@ export default theorem({
         derived:
           'Clipping is the projection on a ball, and the projection on a closed convex set is firmly nonexpansive: add the optimality conditions <x - u, v - u> <= 0 and <y - v, u - v> <= 0, and expand the squares.',
       },
-      attainedAt: on({ x: [0.1, 0.2], y: [0.3, 0.1], c: 1 }),
+      tightness: { ratio: 1, on: on({ x: [0.1, 0.2], y: [0.3, 0.1], c: 1 }) },
       mutants: {
         'min(|x - y|, c)': 'claims a distance of at most c, although opposite clipped gradients are 2c apart',
         '|c*x/|x| - c*y/|y|| <= |x - y|': {
@@ -42,7 +42,7 @@ export default theorem({
           'Clipping is the projection on a ball, and the projection on a closed convex set is firmly nonexpansive: add the optimality conditions <x - u, v - u> <= 0 and <y - v, u - v> <= 0, and expand the squares.',
       },
       summary: 'with room for the difference of what it removes',
-      attainedAt: on({ x: [2], y: [3], c: 1 }),
+      tightness: { ratio: 1, on: on({ x: [2], y: [3], c: 1 }) },
       mutants: { '|u - v|^2 + 2*|(x - u) - (y - v)|^2 <= |x - y|^2': 'doubles the term of the clipping residuals' },
     },
   },

@@ -24,7 +24,7 @@ export default theorem({
       claim: 'V(q) <= V(w/|w|_1)',
       provenance: { published: 'zhao2015' },
       scale: '|g|_F^2/n',
-      attainedAt: on({ g: [[0.4], [-0.8], [2]], w: [0.2, 0.4, 1] }),
+      tightness: { ratio: 1, on: on({ g: [[0.4], [-0.8], [2]], w: [0.2, 0.4, 1] }) },
       mutants: { 'V(w/|w|_1)/1.05': 'claims that the optimal probabilities beat all others by the factor 1.05' },
     },
     optimal: {

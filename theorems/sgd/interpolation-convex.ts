@@ -27,8 +27,10 @@ export default theorem({
     step: { 'interpolation@each(x, x*)': '2*eta' },
     conclusion: { scale: '2*eta*k' },
   },
-  attainedAt: oneCurvedComponent(1, 1, 3),
-  tightness: { 0.98: oneCurvedComponent(2, 1, 7) },
+  tightness: [
+    { ratio: 1, on: oneCurvedComponent(1, 1, 3) },
+    { ratio: 0.98, on: oneCurvedComponent(2, 1, 7) },
+  ],
   mutants: { 'D^2/(4*eta*k)': 'half the bound', 'D^2/(2*eta*k*n)': 'divides the bound by the number of components' },
   without: {
     interpolation: {

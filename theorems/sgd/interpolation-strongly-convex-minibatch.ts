@@ -76,7 +76,10 @@ export default theorem({
     ],
   },
 
-  attainedAt: [oneCurvedComponent(1, 1, 4), oneCurvedComponent(1, 2, 4), oneCurvedComponent(0.3, 3, 2)],
+  tightness: {
+    ratio: 1,
+    on: [oneCurvedComponent(1, 1, 4), oneCurvedComponent(1, 2, 4), oneCurvedComponent(0.3, 3, 2)],
+  },
   mutants: {
     '(1 - 1.05*eta*mu*(2 - h))^k*D^2': 'claims a decrease per iteration that is 5% larger',
     '(1 - b*eta*mu*(2 - h))^k*D^2': 'multiplies the decrease per iteration by the batch size b',

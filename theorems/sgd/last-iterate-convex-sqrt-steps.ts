@@ -21,7 +21,7 @@ export default theorem({
 
   testRanges: { T: '1..20', c: '[0.1, 10]' },
   examples: on(absoluteValue(1), noiseless(), { c: 1, T: 1500 }),
-  tightness: { 0.1: on(absoluteValue(1), noiseless(), { c: 1, T: 1 }) },
+  tightness: { ratio: 0.1, on: on(absoluteValue(1), noiseless(), { c: 1, T: 1 }) },
   mutants: {
     '0.1*diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1)': 'a tenth of the bound',
     'diam*G*c*(2 + log(k + 1))/sqrt(k + 1)': {

@@ -38,7 +38,7 @@ export default theorem({
     step: { 'descent(x, x+)': '2', 'bounded-variance': 'L*eta^2', 'square(∇f(x))': 'eta*(1 - L*eta)' },
     conclusion: { scale: 'S1', 'bounded-below(x)': '2' },
   },
-  attainedAt: on(scalarQuadratic(), noNoise({ sigma2: 0 })),
+  tightness: { ratio: 1, on: on(scalarQuadratic(), noNoise({ sigma2: 0 })) },
   mutants: {
     '2*Delta/S1': { counterexample: on(scalarQuadratic(), gaussian({ sigma2: 1 })), reason: 'omits the noise term' },
   },

@@ -51,8 +51,11 @@ export default theorem({
         step: { 'descent(x, x+)': '1', 'bounded-variance': 'L*eta^2/2' },
         conclusion: { scale: 'eta*(1 - L*eta/2)*k', 'bounded-below(x)': '1' },
       },
-      attainedAt: on(noiseless(), { h: 1.9, c: 1000, T: 40 }),
-      tightness: { 0.98: on(noisy(1), { h: 1.5, c: 1000, T: 120 }), 0.95: on(noisy(0.1), { h: 0.5, c: 1000, T: 20 }) },
+      tightness: [
+        { ratio: 1, on: on(noiseless(), { h: 1.9, c: 1000, T: 40 }) },
+        { ratio: 0.98, on: on(noisy(1), { h: 1.5, c: 1000, T: 120 }) },
+        { ratio: 0.95, on: on(noisy(0.1), { h: 0.5, c: 1000, T: 20 }) },
+      ],
       mutants: {
         start: 'omits the noise floor',
         'start + noise/2': 'halves the noise floor',

@@ -63,7 +63,7 @@ export default theorem({
         invariant: 'gap - noise <= (1 - eta*mu)^k*(Delta - noise)',
         step: { invariant: '1 - eta*mu', 'descent(x, x+)': '1', 'pl(x)': 'eta/2', 'bounded-variance': 'L*eta^2/2' },
       },
-      attainedAt: on(noisyFromMinimizer(1), { eta: 0.25, T: 1 }),
+      tightness: { ratio: 1, on: on(noisyFromMinimizer(1), { eta: 0.25, T: 1 }) },
       mutants: {
         '(1 - eta*mu)^k*Delta': 'omits the error floor',
         'noise/2 + (1 - eta*mu)^k*(Delta - noise/2)': 'half the noise floor',
@@ -101,7 +101,10 @@ export default theorem({
           bounded: 'L^2*eta^2',
         },
       },
-      attainedAt: [on(noisyFromMinimizer(25), { eta: 0.25, T: 40 }), on(noisyFromMinimizer(1), { eta: 0.495, T: 20 })],
+      tightness: {
+        ratio: 1,
+        on: [on(noisyFromMinimizer(25), { eta: 0.25, T: 40 }), on(noisyFromMinimizer(1), { eta: 0.495, T: 20 })],
+      },
       mutants: {
         '(1 - 2*mu*eta)^k*Delta': 'omits the error floor',
         '(1 - 2*mu*eta)^k*Delta + floor/2': 'half the noise floor',
@@ -125,7 +128,7 @@ export default theorem({
         },
         conclusion: { invariant: '2*L', 'gradient-bound(x)': '2*L' },
       },
-      tightness: { 0.9: on(noisyFromMinimizer(1), { eta: 0.25, T: 40 }) },
+      tightness: { ratio: 0.9, on: on(noisyFromMinimizer(1), { eta: 0.25, T: 40 }) },
     },
   },
 

@@ -19,7 +19,7 @@ export default theorem({
   proofIdea:
     'A step lowers the squared distance by the squared excess of the example over its squared gradient. On average ' +
     'that is at least the squared gap over $G^2$. Add up over the steps.',
-  attainedAt: on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { T: 1 }),
+  tightness: { ratio: 1, on: on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { T: 1 }) },
   mutants: { 'G*D/sqrt(2*k)': 'claims the bound of iteration 2k' },
   without: {
     'the loss at the solution': {

@@ -40,7 +40,7 @@ export default theorem({
     'telescopes to $(x_0 - x_k)/(\\eta k)$. So the Hessian times the mean error is, up to small terms, the mean of ' +
     'the noise.',
 
-  tightness: { 0.49: on(scalarQuadratic(1), noNoise({ sigma2: 0 }), { h: 1, T: 10 }) },
+  tightness: { ratio: 0.49, on: on(scalarQuadratic(1), noNoise({ sigma2: 0 }), { h: 1, T: 10 }) },
   mutants: {
     'transient + bias': {
       counterexample: on(scalarQuadratic(0), rademacher({ B: 1 }), { h: 1, T: 9 }),

@@ -30,7 +30,7 @@ export default theorem({
     'depends on partial sums of the gradients at the minimizer. Drawn without replacement, these have a variance of ' +
     'the order $n\\sigma^2$.',
 
-  tightness: { 0.3: on(oneCurvedComponent, { h: 1, T: 30 }) },
+  tightness: { ratio: 0.3, on: on(oneCurvedComponent, { h: 1, T: 30 }) },
   mutants: {
     'D^2/(8*eta*n*k) + eta^2*L*n*sigma2/4': 'a quarter of the first term',
     'D^2/(2*eta*n*k)': { counterexample: on(differentMinimizers, { h: 1, T: 4 }), reason: 'omits the noise floor' },

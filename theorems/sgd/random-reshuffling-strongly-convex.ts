@@ -31,7 +31,7 @@ export default theorem({
     'contracts towards it.',
 
   testRanges: { T: '1..3' },
-  attainedAt: differentMinimizers(),
+  tightness: { ratio: 1, on: differentMinimizers() },
   examples: on(scalarQuadratics([1, 1], [1, 0], 4), { eta: '0.25/L', T: 3 }),
   mutants: {
     start: 'omits the error floor',

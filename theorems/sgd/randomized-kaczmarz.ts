@@ -41,7 +41,7 @@ export default theorem({
     'By Pythagoras a projection removes the squared part of the error along its equation. Drawn by squared norm, ' +
     'that part is on average $\\|Ae\\|^2/\\|A\\|_F^2$.',
 
-  attainedAt: on({ A: rows('1 0; 0 1; 0 1; 1 0'), e: [1, 0.5], k: 3 }),
+  tightness: { ratio: 1, on: on({ A: rows('1 0; 0 1; 0 1; 1 0'), e: [1, 0.5], k: 3 }) },
   mutants: {
     '(1 - 1.05/kappa^2)^k*|e|^2': 'claims a decrease per iteration that is 5% larger',
     '(1 - 1/(kappa^2 - 1))^k*|e|^2': 'replaces kappa^2 by kappa^2 - 1',

@@ -30,7 +30,7 @@ export default theorem({
         step: { 'interpolation(x, x*)': '2*eta', 'bounded-variance': 'eta^2' },
         conclusion: { scale: '2*eta*k' },
       },
-      attainedAt: on(huber({ L: 1, kink: 0.1, start: 1 }), noiseless(), { h: 1, c: 1000, T: 10 }),
+      tightness: { ratio: 1, on: on(huber({ L: 1, kink: 0.1, start: 1 }), noiseless(), { h: 1, c: 1000, T: 10 }) },
       mutants: {
         'D^2/(2*eta*k)': { counterexample: noisyQuadratic(1, 40, 100), reason: 'omits the error floor' },
         'D^2/(4*eta*k) + eta*sigma2/2': 'half the first term',
@@ -52,7 +52,7 @@ export default theorem({
           conclusion: { scale: '2*eta*(2 - eta*L)*k' },
         },
       ],
-      tightness: { 0.98: noisyQuadratic(1.9, 400) },
+      tightness: { ratio: 0.98, on: noisyQuadratic(1.9, 400) },
       mutants: { 'D^2/(2*eta*k) + eta*sigma2/2': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
     tuned: {

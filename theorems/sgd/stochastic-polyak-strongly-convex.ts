@@ -36,7 +36,7 @@ export default theorem({
       claim: 'E[distSquared] <= (1 - mu*A)^k*D^2 + noise/mu',
       provenance: { published: 'loizou2021, Theorems 3.1 and 3.4' },
       assumes: ['strongly-convex(mu)'],
-      attainedAt: differentMinimizers,
+      tightness: { ratio: 1, on: differentMinimizers },
       mutants: {
         '(1 - mu*A)^k*D^2': 'omits the noise floor',
         '(1 - mu*A)^k*D^2 + noise/(2*mu)': 'half the noise floor',

@@ -26,7 +26,7 @@ export default theorem({
         step: { 'descent(x, x+)': '1', 'strong-growth': 'L*eta^2/2' },
         conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
       },
-      tightness: { 0.95: noisyQuadratic([1], 0.5, 8) },
+      tightness: { ratio: 0.95, on: noisyQuadratic([1], 0.5, 8) },
       mutants: { '2*L*Delta/k': 'omits the factor rho' },
     },
     values: {
@@ -63,7 +63,7 @@ export default theorem({
           },
         ],
       },
-      attainedAt: noisyQuadratic([1], 1, 8),
+      tightness: { ratio: 1, on: noisyQuadratic([1], 1, 8) },
       mutants: { '(1 - 1.1*mu/(rho*L))^k*Delta': 'claims a decrease per iteration that is 10% larger' },
     },
   },

@@ -56,7 +56,7 @@ export default theorem({
     ],
   },
 
-  attainedAt: [worstCase(1, 1), worstCase(0.3, 1), worstCase(1.5, 0.3), worstCase(1, 0)],
+  tightness: { ratio: 1, on: [worstCase(1, 1), worstCase(0.3, 1), worstCase(1.5, 0.3), worstCase(1, 0)] },
   mutants: {
     'max(abs(1 - eta*mu), abs(1 - eta*L))^2*D^2 + eta^2*sigma2':
       'adds the contraction term and the variance term without their cross term',

@@ -33,7 +33,8 @@ export default theorem({
     'squared step.',
 
   tightness: {
-    0.7: [on(concavePenalty(2.3), { eta: 0.067, T: 60 }), on(concavePenalty(2.58), { eta: 0.028, T: 200 })],
+    ratio: 0.7,
+    on: [on(concavePenalty(2.3), { eta: 0.067, T: 60 }), on(concavePenalty(2.58), { eta: 0.028, T: 200 })],
   },
   mutants: {
     '2*V / (k*eta)': {

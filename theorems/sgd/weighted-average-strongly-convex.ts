@@ -32,7 +32,7 @@ export default theorem({
   },
   provenance: { published: 'lacoste2012' },
 
-  tightness: { 0.49: quadraticOnInterval(1, 1) },
+  tightness: { ratio: 0.49, on: quadraticOnInterval(1, 1) },
   mutants: {
     'G^2/(2.1*mu*(k + 1))': 'divides the bound by 4.2',
     '2*G^2/(mu*(k + 1)^2)': {

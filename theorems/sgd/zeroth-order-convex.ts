@@ -27,7 +27,7 @@ export default theorem({
     'The difference quotient is an unbiased gradient of the smoothed loss. Its mean square is about $d + 4$ times ' +
     'the squared gradient, plus a term in $s^2$. So the proof for SGD goes through with steps that much shorter.',
 
-  tightness: { 0.25: isotropic(8, 200, 0.001) },
+  tightness: { ratio: 0.25, on: isotropic(8, 200, 0.001) },
   mutants: {
     '(d + 4)*L*D^2/k + 9*s^2*(d + 4)^2*L/25': 'a quarter of the first term',
     '4*L*D^2/k + 9*s^2*(d + 4)^2*L/25': 'omits the factor d + 4 from the first term',

@@ -29,7 +29,7 @@ export default theorem({
     flatter: {
       claim: '|x+|^2 <= |x|^2',
       provenance: { derived: 'By induction eta |x|^2 < 4, so the last term of the first claim is not positive.' },
-      attainedAt: on({ x0: [3, 0.1], eta: 0.38 }),
+      tightness: { ratio: 1, on: on({ x0: [3, 0.1], eta: 0.38 }) },
       without: {
         'eta*|x_0|^2 < 4': {
           counterexample: on({ x0: [3, 0.1], eta: 0.5 }),
@@ -41,7 +41,7 @@ export default theorem({
       claim: 'sum_{j<k} f(x_j) <= |x0|^2/(2*eta*(4 - q))',
       provenance: { derived: 'By the first two claims, each step decreases |x|^2 by at least 2 eta (4 - q) f(x).' },
       summary: 'so the loss goes to 0',
-      tightness: { 0.8: on({ x0: [1, 1], eta: 0.05 }) },
+      tightness: { ratio: 0.8, on: on({ x0: [1, 1], eta: 0.05 }) },
       mutants: { '|x0|^2/(4*eta*(4 - q))': 'half the bound' },
     },
   },

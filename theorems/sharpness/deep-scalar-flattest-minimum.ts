@@ -50,7 +50,7 @@ export default theorem({
     '$u^T W_N \\cdots W_1 v$, for the first singular vectors $u$ and $v$. That is a sum of $N$ terms, one for each ' +
     'layer, whose product is at least $s^{2N - 2}$ by Cauchy-Schwarz. A mean is at least the geometric mean, and ' +
     'equal layers attain it.',
-  attainedAt: [identicalLayers(2, 1.5), identicalLayers(3, 1.5), identicalLayers(4, 1)],
+  tightness: { ratio: 1, on: [identicalLayers(2, 1.5), identicalLayers(3, 1.5), identicalLayers(4, 1)] },
   mutants: {
     'N*s^2': 'replaces the exponent 2 - 2/N by its limit 2 for a large depth',
     'N^2*s^(2 - 2/N)': 'replaces the depth factor N by N^2',

@@ -35,14 +35,14 @@ export default theorem({
     weighted: {
       claim: 'tr(∇²_u L(u, v)) + tr(∇²_v L(u, v)) >= 4*sum_j s_j*|w_j|',
       provenance: { derived: 'The trace is 4 sum_j s_j (u_j^2 + v_j^2), and u_j^2 + v_j^2 >= |w_j|.' },
-      attainedAt: on({ X: [[1, 0.5]], u: [1, 0], v: [0, 2] }),
+      tightness: { ratio: 1, on: on({ X: [[1, 0.5]], u: [1, 0], v: [0, 2] }) },
       mutants: { '4*mean_j s_j*|w|_1': 'replaces the weighted l1 norm by the plain l1 norm times the mean weight' },
     },
     one: {
       claim: 'tr(∇²_u L(u, v)) + tr(∇²_v L(u, v)) >= 4*|y|*min_j sqrt(s_j) when n = 1',
       provenance: { conjectured: true },
       summary: 'on one example, the flattest fit relies on the smallest feature',
-      attainedAt: on({ X: [[1, 0.5]], u: [0, 1], v: [0, 0] }),
+      tightness: { ratio: 1, on: on({ X: [[1, 0.5]], u: [0, 1], v: [0, 0] }) },
       mutants: {
         '4*|y|*max_j sqrt(s_j)':
           'uses the largest feature instead of the smallest, as the solution of least l1 norm does',

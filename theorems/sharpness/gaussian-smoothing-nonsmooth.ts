@@ -36,7 +36,7 @@ export default theorem({
     value: {
       claim: 'E[|f(x) - f(x0)|] <= s*G*sqrt(d) when k == 1',
       provenance: { published: 'nesterov2017, Theorem 1' },
-      tightness: { 0.75: on(absoluteValue(), { s: '0.1*D' }) },
+      tightness: { ratio: 0.75, on: on(absoluteValue(), { s: '0.1*D' }) },
       mutants: { 's*G*sqrt(d)/2': { counterexample: on(absoluteValue(), { s: '0.1*D' }), reason: 'half the bound' } },
     },
     // The inner product is nonnegative for a convex function, so that sampling detects a smaller excess.
@@ -44,7 +44,7 @@ export default theorem({
       claim: 'E[<∇f(x) - ∇f(y), x - y>] <= sqrt(2/pi)*G/s*r^2 when k == 1',
       assumes: ['convex'],
       provenance: { derived: 'A special case of the first claim.' },
-      tightness: { 0.9: absoluteValue() },
+      tightness: { ratio: 0.9, on: absoluteValue() },
     },
   },
   proofIdea:

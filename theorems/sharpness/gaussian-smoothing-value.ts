@@ -20,19 +20,19 @@ export default theorem({
     above: {
       claim: 'E[f(x) - f*] <= f(x0) - f* + L*d*s^2/2',
       provenance: { published: 'nesterov2017, Theorem 1' },
-      tightness: { 0.95: isotropic },
+      tightness: { ratio: 0.95, on: isotropic },
       mutants: { 'Delta + L*s^2/2': { counterexample: isotropic, reason: 'omits the dimension d' } },
     },
     value: {
       claim: 'E[|f(x) - f(x0) - <∇f(x0), x - x0>|] <= L*d*s^2/2',
       provenance: { derived: 'By smoothness the Taylor remainder is at most L s^2 |u|^2/2, and E|u|^2 = d.' },
       summary: 'and as far below: the tangent has the mean f(x0)',
-      tightness: { 0.95: isotropic },
+      tightness: { ratio: 0.95, on: isotropic },
     },
     gradient: {
       claim: 'E[|∇f(x) - ∇f(x0)|] <= L*s*sqrt(d)',
       provenance: { derived: 'By smoothness the difference is at most L s |u|, and E|u| <= sqrt(d).' },
-      tightness: { 0.8: isotropic },
+      tightness: { ratio: 0.8, on: isotropic },
       mutants: { 'L*s*sqrt(d)/2': { counterexample: isotropic, reason: 'half the bound' } },
     },
   },

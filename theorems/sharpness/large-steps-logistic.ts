@@ -42,7 +42,7 @@ export default theorem({
   proofIdea:
     'Expand the squared distance to a point far out along the widest margin. One part of it has a small loss. The ' +
     'other part pays for the squared steps, as the gradient is at most the mean gradient norm of the examples.',
-  tightness: { 0.8: on({ r: [[1]], u: [1], eta: 0.1, T: 27 }) },
+  tightness: { ratio: 0.8, on: on({ r: [[1]], u: [1], eta: 0.1, T: 27 }) },
   mutants: {
     '(2 + log(a)^2)/(2*a)': {
       reason: 'omits the term eta/2, which dominates for large step sizes',

@@ -78,14 +78,14 @@ export default theorem({
         derived:
           'The Hessian of F is gamma I - B gamma^2 C, where C is the covariance of the density proportional to exp(-B (f(y) + gamma/2 |y - x|^2)). By the Cramér-Rao inequality, C is at least I/(B (gamma + L)).',
       },
-      attainedAt: [parabola(1), parabola(1, 1)],
+      tightness: { ratio: 1, on: [parabola(1), parabola(1, 1)] },
       mutants: { 'L*gamma/(2*gamma + L)': 'replaces gamma by 2 gamma in the denominator' },
     },
     hilltops: {
       claim: '-bend <= L*gamma/(gamma - L) when gamma > L',
       summary: 'negative curvature can increase',
       provenance: { derived: 'By the Brascamp-Lieb inequality, that covariance is at most I/(B (gamma - L)).' },
-      attainedAt: parabola(-1),
+      tightness: { ratio: 1, on: parabola(-1) },
       mutants: {
         'L*gamma/(gamma + L)': 'claims that negative curvature shrinks like positive curvature',
         L: 'claims that the local entropy is at least as smooth as the loss',
@@ -99,7 +99,7 @@ export default theorem({
           'Around its minimizer, f(y) + gamma/2 |y - x|^2 lies below a quadratic of curvature gamma + M. Integrate.',
       },
       scale: '1/B',
-      attainedAt: tilted(1),
+      tightness: { ratio: 1, on: tilted(1) },
       mutants: { '1/(2*B)*log(1 + M/gamma)': { counterexample: bowl(), reason: 'omits the dimension' } },
     },
     above: {
@@ -109,7 +109,7 @@ export default theorem({
           'Around its minimizer, f(y) + gamma/2 |y - x|^2 lies above a quadratic of curvature gamma + mu. Integrate.',
       },
       scale: '1/B',
-      attainedAt: tilted(1),
+      tightness: { ratio: 1, on: tilted(1) },
       mutants: { '0': { counterexample: tilted(-1), reason: 'the bound for a convex loss' } },
     },
   },

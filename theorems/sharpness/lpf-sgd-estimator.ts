@@ -34,7 +34,7 @@ export default theorem({
     'variance.',
 
   testRanges: { T: '1..12', M: '1..4', s: '[0.01*D, 10*D]' },
-  tightness: { 0.45: planarQuadratic(1, 0.01, 1, 1) },
+  tightness: { ratio: 0.45, on: planarQuadratic(1, 0.01, 1, 1) },
   mutants: {
     '(D^2/(2*eta) + Delta)/k': { counterexample: planarQuadratic(0.1, 10, 1, 12), reason: 'omits the error floor' },
     '(D^2/(2*eta) + Delta)/k + noise': {

@@ -54,7 +54,7 @@ export default theorem({
     'Expand to second order. The linear term has mean 0, and of the quadratic one only the diagonal has a mean. The ' +
     'rest is at most $M\\|\\xi\\|^3/6$, whose mean Cauchy-Schwarz bounds by the second and fourth moments.',
 
-  tightness: { 0.92: kinkAtOrigin },
+  tightness: { ratio: 0.92, on: kinkAtOrigin },
   mutants: {
     'M*s^3*d/6': 'omits the factor sqrt(d + 2), which comes from the third moment of the noise',
     'abs(rise - s^2*trace) <= M*s^3*d*sqrt(d + 2)/6': 'doubles the trace penalty',

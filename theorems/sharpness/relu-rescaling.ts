@@ -37,7 +37,7 @@ export default theorem({
         derived:
           'The Hessian is a^2/n times the Gram matrix of the m columns of h(W). Its largest eigenvalue is at least its trace divided by m.',
       },
-      attainedAt: oneUnit(),
+      tightness: { ratio: 1, on: oneUnit() },
       mutants: { 'a^3*|h(W)|_F^2/(n*m)': 'claims that the curvature grows like a^3' },
     },
     function: {

@@ -20,7 +20,7 @@ export default theorem({
         published: 'andriushchenko2022, Theorem 2',
         versionRead: 'only the theorem and its assumptions, as reproduced in the first author’s slides',
       },
-      tightness: { 0.49: on(parabolas(1, 0), { b: 1, T: 1 }) },
+      tightness: { ratio: 0.49, on: on(parabolas(1, 0), { b: 1, T: 1 }) },
       mutants: {
         '4*L*Delta/sqrt(T)': { counterexample: on(parabolas(0.01, 1), { b: 2, T: 3 }), reason: 'omits the noise term' },
         '4*L*Delta/T + 8*sigma2/(b*sqrt(T))': {

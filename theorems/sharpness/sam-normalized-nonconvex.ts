@@ -24,7 +24,7 @@ export default theorem({
     step: { 'descent(x, x+)': '1', 'smooth(x, query(k, 2))': 'eta/2', normalized: 'eta*L^2*rho^2/2' },
     conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
   },
-  attainedAt: oscillatingIterates(0, 1),
+  tightness: { ratio: 1, on: oscillatingIterates(0, 1) },
   examples: [oscillatingIterates(5, 50), oscillatingIterates(0.1, 10)],
   mutants: {
     start: 'omits the error floor',

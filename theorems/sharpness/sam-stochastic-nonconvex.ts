@@ -45,7 +45,7 @@ export default theorem({
     },
     conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
   },
-  tightness: { 0.99: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 1 }) },
+  tightness: { ratio: 0.99, on: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 1 }) },
   mutants: {
     'start + radius': { counterexample: noisy(), reason: 'omits the noise term' },
     'start + 2*L*eta*sigma2': {

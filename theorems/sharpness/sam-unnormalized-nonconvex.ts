@@ -26,7 +26,7 @@ export default theorem({
     step: { 'descent(x, x+)': '1', 'smooth(x, x + rho*∇f(x))': 'eta/2' },
     conclusion: { scale: 'eta*(1 - rho^2*L^2)/2*k', 'bounded-below(x)': '1' },
   },
-  attainedAt: scalarQuadratic(),
+  tightness: { ratio: 1, on: scalarQuadratic() },
   mutants: {
     '2*Delta/(eta*k)': 'omits the factor 1 - rho^2 L^2 that the ascent step causes',
     'Delta/(eta*k*(1 - rho^2*L^2))': 'half the bound',

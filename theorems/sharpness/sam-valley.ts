@@ -23,7 +23,7 @@ export default theorem({
     'line, which lowers the sharpness.',
 
   testRanges: { eta: '[0.01, 1]', x0: '[-1, 1]^2' },
-  attainedAt: on({ eta: 0.01, rho: 0.1, x0: [0, 0.001], T: 1 }),
+  tightness: { ratio: 1, on: on({ eta: 0.01, rho: 0.1, x0: [0, 0.001], T: 1 }) },
   mutants: { '1/(exp(-x0[1]) + 0.6*eta*rho^2*k)': 'a fifth faster' },
   without: withoutPerturbation({ rho: 0.3 }),
 });

@@ -54,7 +54,7 @@ export default theorem({
     stays: {
       claim: 'E[|x_k|^2] <= lambdaMax(M)^k*|s|^2',
       provenance: { published: 'wu2018selects, Theorem 1' },
-      attainedAt: [oneCurvedComponent(1), on(oneCurvedComponent(2), { k: 2 })],
+      tightness: { ratio: 1, on: [oneCurvedComponent(1), on(oneCurvedComponent(2), { k: 2 })] },
       mutants: {
         '|I - eta*A|_2^(2*k)*|s|^2': 'uses the growth factor of gradient descent, without the sampling variance',
       },
@@ -71,7 +71,7 @@ export default theorem({
       provenance: { conjectured: true },
       summary: 'and if M > I it leaves in the mean square, from every start but 0',
       scale: '|s|^2',
-      attainedAt: oneCurvedComponent(1),
+      tightness: { ratio: 1, on: oneCurvedComponent(1) },
       mutants: { 'lambdaMax(M)^k*|s|^2': 'uses the largest eigenvalue of M instead of the smallest' },
     },
   },

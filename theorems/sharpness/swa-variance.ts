@@ -33,7 +33,7 @@ export default theorem({
     'noise enters the mean with a weight of at most $(1 - r^k)/(k(1 - r))$.',
 
   testRanges: { T: '1..4', c: '1..2' },
-  attainedAt: noisyQuadratic(0.1, 1),
+  tightness: { ratio: 1, on: noisyQuadratic(0.1, 1) },
   mutants: {
     '(r/(1 - r)*D/k)^2 + V/k': {
       counterexample: noisyQuadratic(0.1, 4),

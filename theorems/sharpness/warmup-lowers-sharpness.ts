@@ -28,7 +28,7 @@ export default theorem({
     '$1 - \\eta S + \\eta^2u^2v^2$. While $\\eta S \\le 3$ that factor is at least $\\eta S_k - 1$ in size, for the ' +
     'sharpness $S_k$ at the end. But $|uv|$ never exceeds $S_0/2$.',
 
-  tightness: { 0.98: on(sharpInitialPoint, { x0: [1, 0.001], eta: 2.01, T: 200 }) },
+  tightness: { ratio: 0.98, on: on(sharpInitialPoint, { x0: [1, 0.001], eta: 2.01, T: 200 }) },
   mutants: {
     '2': {
       counterexample: sharpInitialPoint,

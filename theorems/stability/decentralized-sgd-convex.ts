@@ -30,7 +30,7 @@ export default theorem({
         derived:
           'Gradient steps on common examples are nonexpansive, and a doubly stochastic matrix does not increase the sum of the distances of the nodes. In each iteration the replaced example is drawn with probability 1/m, and then adds at most 2 eta G to that sum.',
       },
-      attainedAt: [opposedLosses(1, 0.5), opposedLosses(2, 0.1)],
+      tightness: { ratio: 1, on: [opposedLosses(1, 0.5), opposedLosses(2, 0.1)] },
       mutants: {
         'G*eta*k/(n*m)': 'half the bound',
       },
@@ -42,7 +42,7 @@ export default theorem({
         derived:
           'The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
       },
-      tightness: { 0.49: opposedLosses(2, 0.5) },
+      tightness: { ratio: 0.49, on: opposedLosses(2, 0.5) },
       mutants: { '2*G^2*eta*k/(n*m)^2': 'multiplies the bound by 1/(n m)' },
     },
   },

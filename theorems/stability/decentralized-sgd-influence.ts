@@ -23,7 +23,7 @@ export default theorem({
       claim: 'E[argStability_k] <= 2*eta*G/m*max_{i<=n} A_{min(r, n),i,k}',
       summary: 'the effect of a replaced example spreads according to the powers of the mixing matrix',
       provenance: { published: 'richards2020, Proposition 18' },
-      attainedAt: opposedLosses(1),
+      tightness: { ratio: 1, on: opposedLosses(1) },
       mutants: {
         '2*eta*G*k/(n*m)': 'assumes that a replaced example affects all nodes equally',
         '2*eta*G/m^2*max_{i<=n} A_{min(r, n),i,k}': {

@@ -17,7 +17,7 @@ export default theorem({
     gap: {
       claim: 'E[genGap] <= 2*eta*G^2*k/(n*m)',
       provenance: { published: 'richards2020, Lemma 13', versionRead: 'JMLR 21' },
-      tightness: { 0.49: opposedLosses(2) },
+      tightness: { ratio: 0.49, on: opposedLosses(2) },
       mutants: {
         '2*eta*G^2*k/(n*m^2)': 'claims a gap of order 1/m^2 instead of 1/m',
         '2*eta*G^2*k/(n^2*m)': 'claims a gap of order 1/n^2 instead of 1/n',

@@ -26,7 +26,7 @@ export default theorem({
         derived:
           'Replace one example, and give both runs the same thermal noise. Let a and b be the expected distances of their outer and inner iterates. A Langevin step is a convex combination of x and a nonexpansive gradient step, so b+ <= (1 - tau gamma) b + tau gamma a + 2 tau G/n. Hence b <= a + 2 G/(gamma n) throughout, and a+ <= a + 2 eta G/n. The uniform stability G a bounds the expected gap.',
       },
-      tightness: { 0.49: on(opposedLosses(), axisLosses({ d: 128 }), { K: 4, n: 1, T: 1 }) },
+      tightness: { ratio: 0.49, on: on(opposedLosses(), axisLosses({ d: 128 }), { K: 4, n: 1, T: 1 }) },
       mutants: {
         '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
         '2*G^2*eta/n': 'claims a bound that does not grow with the number of iterations',
@@ -36,7 +36,7 @@ export default theorem({
       claim: 'E[argStability] <= 2*G*eta*k/n',
       summary: 'the expected distance of two runs with the same thermal noise',
       provenance: { derived: 'The argument for the first claim bounds this distance, and then multiplies it by G.' },
-      tightness: { 0.99: on(opposedLosses(), { n: 1 }) },
+      tightness: { ratio: 0.99, on: on(opposedLosses(), { n: 1 }) },
       mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },
   },

@@ -38,7 +38,10 @@ export default theorem({
         invariant: 'apart^2 <= (1 + h)^(2*k)*apart0^2',
         step: { invariant: '(1 + h)^2', 'smooth(query(k, 1), query(k, 2))': 'eta^2 + eta/L' },
       },
-      attainedAt: ({ h, T }) => on(saddle({ spectrum: [-1], start: [1] }), runs({ other: [2] }), { h, T }),
+      tightness: {
+        ratio: 1,
+        on: ({ h, T }) => on(saddle({ spectrum: [-1], start: [1] }), runs({ other: [2] }), { h, T }),
+      },
       mutants: {
         apart0: 'claims that the step is nonexpansive, which requires convexity',
         'exp(eta*L/2)^k*apart0': 'replaces the growth factor 1 + eta L by exp(eta L/2)',
@@ -66,7 +69,7 @@ export default theorem({
           'interpolation(query(k, 2), query(k, 1))': '2*eta',
         },
       },
-      attainedAt: scalarQuadratic(2, 5),
+      tightness: { ratio: 1, on: scalarQuadratic(2, 5) },
       mutants: {
         '(1 - h/50)^k*apart0': 'claims a contraction, which requires strong convexity',
         'when h <= 2.5': {
@@ -107,7 +110,10 @@ export default theorem({
           },
         ],
       },
-      attainedAt: [offsetAlongEigenvector([0.1, 1], [0, 1], 1, 5), offsetAlongEigenvector([0.1, 1], [1, 0], 1.95, 5)],
+      tightness: {
+        ratio: 1,
+        on: [offsetAlongEigenvector([0.1, 1], [0, 1], 1, 5), offsetAlongEigenvector([0.1, 1], [1, 0], 1.95, 5)],
+      },
       mutants: {
         'abs(1 - eta*mu)^k*apart0': 'omits the factor |1 - eta L|, which dominates for large step sizes',
         'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k)*apart0': 'uses the contraction factor of the squared distance',

@@ -34,7 +34,7 @@ export default theorem({
   proofIdea:
     'Each step stretches the distance by at most $1 + \\eta L$. The gradients of two examples differ by at most ' +
     '$\\sqrt{2n}\\,\\zeta$, which adds $\\eta/(n - 1)$ times that. That is a geometric series.',
-  attainedAt: [nearMaximum([1, 0, -1], 0.1, 30), nearMaximum([1, 0, 0, -1], 1, 5)],
+  tightness: { ratio: 1, on: [nearMaximum([1, 0, -1], 0.1, 30), nearMaximum([1, 0, 0, -1], 1, 5)] },
   mutants: {
     'sqrt(2*n*zeta2)*eta*k/(n - 1)': 'claims that the distance grows linearly in k, as for convex losses',
     'sqrt(n*zeta2/2)/(L*(n - 1))*((1 + eta*L)^k - 1)': 'half the bound',

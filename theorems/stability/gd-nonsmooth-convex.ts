@@ -42,7 +42,7 @@ export default theorem({
     below: {
       claim: '|w_T - v_T| >= (1 - 1/n)*eta*sqrt(T - 1)',
       provenance: { conjectured: true },
-      tightness: { 0.7: largeSample },
+      tightness: { ratio: 0.7, on: largeSample },
       mutants: {
         '(1 - 1/n)*eta*sqrt(2*T)': {
           counterexample: largeSample,
@@ -64,7 +64,7 @@ export default theorem({
       claim: '|w_T - v_T| <= 2*eta*sqrt(T) + 4*eta*T/n',
       provenance: { published: 'bassily2020' },
       summary: 'which meets the general upper bound, up to a factor',
-      tightness: { 0.68: largeSample },
+      tightness: { ratio: 0.68, on: largeSample },
       mutants: {
         '2*eta*T/n': {
           counterexample: largeSample,

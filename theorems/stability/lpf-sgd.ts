@@ -33,7 +33,7 @@ export default theorem({
         published: 'bisla2022, proof of Theorem 3',
         versionRead: 'only the supplement of a 2021 submission, whose numbers these are',
       },
-      tightness: { 0.5: oneInfluentialExample() },
+      tightness: { ratio: 0.5, on: oneInfluentialExample() },
       mutants: {
         '(1 + 1/(beta*c))/(n - 1)^2*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))': {
           counterexample: oneInfluentialExample(),
@@ -48,7 +48,7 @@ export default theorem({
         published: 'bisla2022, Theorem 1',
         versionRead: 'only the supplement of a 2021 submission, whose numbers these are',
       },
-      tightness: { 0.79: atKink() },
+      tightness: { ratio: 0.79, on: atKink() },
       mutants: { '3/4*beta': 'claims the smoothness constant 3/4*beta' },
     },
     'sharper stability': {
@@ -59,7 +59,7 @@ export default theorem({
         derived:
           'The smoothed loss has values in [0, 1], is 1-Lipschitz, and is b-smooth by the last claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
       },
-      tightness: { 0.5: oneInfluentialExample() },
+      tightness: { ratio: 0.5, on: oneInfluentialExample() },
       mutants: {
         '(1 + 1/(b*c))/(n - 1)^2*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))': {
           counterexample: oneInfluentialExample(),
@@ -71,7 +71,7 @@ export default theorem({
       claim: 'curvature <= sqrt(2/pi)/s',
       summary: 'the tight bound on the curvature',
       provenance: { derived: 'The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).' },
-      attainedAt: atKink(),
+      tightness: { ratio: 1, on: atKink() },
       mutants: {
         '1/(sqrt(2*pi)*s)': 'claims the curvature of a smoothed ReLU, which is half that of a smoothed absolute value',
       },

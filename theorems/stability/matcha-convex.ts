@@ -24,7 +24,7 @@ export default theorem({
         derived:
           'The matchings are independent of the data, so give both runs the same ones. Each mixing matrix is nonnegative and doubly stochastic, so it does not increase the sum of the distances of the nodes. Neither does a gradient step on a common example. In each iteration the replaced example is drawn with probability 1/m, and then adds at most 2 eta G to that sum.',
       },
-      attainedAt: opposedLosses(),
+      tightness: { ratio: 1, on: opposedLosses() },
       mutants: { '2*G*eta*k/(H*n*m)': 'assumes that rarer communication improves the stability' },
     },
     gap: {
@@ -34,7 +34,7 @@ export default theorem({
         derived:
           'The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
       },
-      tightness: { 0.49: opposedLosses() },
+      tightness: { ratio: 0.49, on: opposedLosses() },
       mutants: { '2*G^2*eta*k/(n^2*m)': 'claims a gap of order 1/n^2 instead of 1/n' },
     },
   },

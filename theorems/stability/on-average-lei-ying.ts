@@ -59,7 +59,10 @@ export default theorem({
     '$\\|\\nabla\\ell\\|^2 \\le 2L\\ell$.',
 
   // One example, learned by heart; and half a step to the mean of two.
-  tightness: { 0.98: oppositeExamples(1, [1, -1], 0.01), 0.7: oppositeExamples(2, [0.5, 0, 0, -0.5], 2.2) },
+  tightness: [
+    { ratio: 0.98, on: oppositeExamples(1, [1, -1], 0.01) },
+    { ratio: 0.7, on: oppositeExamples(2, [0.5, 0, 0, -0.5], 2.2) },
+  ],
   mutants: {
     '(L + gamma)/2*E[mean_i |A(S_i) - A(Z)|^2]': {
       counterexample: oppositeExamples(1, [0.1, -0.1], 1),

@@ -27,7 +27,7 @@ export default theorem({
   proofIdea:
     'The excess risk is at most the error on the sample plus the generalization gap. The usual bound for SGD gives ' +
     'the first. Stability gives the second, which grows with the sum of the steps.',
-  tightness: { 0.4: oppositeLabels(4, 100, 2, 1) },
+  tightness: { ratio: 0.4, on: oppositeLabels(4, 100, 2, 1) },
   mutants: {
     'D^2/(2*eta*k) + eta*G^2*(k - 1)/n': {
       counterexample: oppositeLabels(0, 100, 2, 2),

@@ -36,7 +36,7 @@ export default theorem({
     noise: {
       claim: 'Phi(1/s - t) - exp(eps)*Phi(-t) <= delta',
       provenance: { published: 'dwork2014, Theorem A.1' },
-      tightness: { 0.2: largeDelta },
+      tightness: { ratio: 0.2, on: largeDelta },
       mutants: { 'delta/10': { counterexample: largeDelta, reason: 'claims the failure probability delta/10' } },
       without: {
         eps: {
@@ -54,7 +54,7 @@ export default theorem({
       claim: 'q*Phi(1/s - t) + (1 - q)*Phi(-t) - (1 + q*(exp(eps) - 1))*Phi(-t) <= q*delta',
       provenance: { published: 'balle2018sampling' },
       summary: 'if each example is drawn with probability q, as in DP-SGD, delta and exp(eps) - 1 shrink by q',
-      tightness: { 0.2: largeDelta },
+      tightness: { ratio: 0.2, on: largeDelta },
       mutants: { 'q^2*delta': { counterexample: largeDelta, reason: 'squares the sampling probability q' } },
     },
   },

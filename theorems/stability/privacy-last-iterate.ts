@@ -38,14 +38,14 @@ export default theorem({
         derived:
           'A gradient step contracts by c, so |x+ - z| <= c |x - y| + eta delta. Measure lengths in units of eta delta/((1 - c)(1 + c^T)), and let b_k = (1 - c^k)(1 - c^(T - k)). If |x - y| <= b_k, as at k = 0, then |x+ - z| <= c b_k + (1 - c)(1 + c^T) = a + b_{k+1}. The point y+ divides this segment in the ratio a to b_{k+1}, so |y+ - z| <= a and |x+ - y+| <= b_{k+1}. The sum of a^2 over k < T is (1 - c^2)(1 - c^(2 T)).',
       },
-      attainedAt: [farFromMinimizer(1), farFromMinimizer(20)],
+      tightness: { ratio: 1, on: [farFromMinimizer(1), farFromMinimizer(20)] },
       mutants: { '(eta*delta)^2': 'counts only the privacy loss of one iteration' },
     },
     limit: {
       claim: 'S <= (eta*delta)^2*(1 + c)/(1 - c)',
       provenance: { derived: 'Use 1 - c^T <= 1 + c^T in the claim `exact`.' },
       summary: 'whatever the number of steps; publishing every iterate costs T (eta delta)^2',
-      tightness: { 0.95: farFromMinimizer(40) },
+      tightness: { ratio: 0.95, on: farFromMinimizer(40) },
       mutants: { '(eta*delta)^2/(1 - c)': 'omits the factor 1 + c' },
     },
     ends: {

@@ -28,7 +28,7 @@ export default theorem({
     uniform: {
       claim: 'E[min(B, stability)] <= 2*B*k/n',
       provenance: { published: 'lei2023, Corollary 17', versionRead: 'COLT 2023' },
-      tightness: { 0.49: opposedLosses },
+      tightness: { ratio: 0.49, on: opposedLosses },
       mutants: { '2*B*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
     },
     gap: {

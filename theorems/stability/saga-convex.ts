@@ -24,7 +24,7 @@ export default theorem({
     distance: {
       claim: 'E[argStability] <= G*eta*(2*k/n + sqrt(8 + 16*k/n))',
       provenance: { derived: 'docs/explanation/derivations.md#stability-of-saga-and-of-delayed-sgd' },
-      tightness: { 0.32: opposedLosses },
+      tightness: { ratio: 0.32, on: opposedLosses },
       mutants: { 'G*eta*k/n': { counterexample: opposedLosses, reason: 'claims half the bound of SGD' } },
     },
   },

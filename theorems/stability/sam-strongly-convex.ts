@@ -35,7 +35,7 @@ export default theorem({
         derived:
           'As in the source, a step on a common example contracts the distance by 1 - eta q. The replaced example adds at most 2 eta B (1 + mu rho) <= 2 eta G, with probability 1/n. The sum of this series implies the uniform stability in its Theorem 5.',
       },
-      tightness: { 0.26: opposedLosses() },
+      tightness: { ratio: 0.26, on: opposedLosses() },
       mutants: {
         'G^2*(1 - (1 - eta*q)^k)/(2*n*q)': 'divides the stability constant by 4',
         '2*G^2*(1 - (1 - eta*q)^k)/(n^2*q)': 'claims a bound of order 1/n^2 instead of 1/n',

@@ -34,7 +34,7 @@ export default theorem({
         derived:
           'The expected distances satisfy d+ <= (1 - q + beta) d + beta d- + 2 eta B/n, so they stay below 2 eta B/(n (q - 2 beta)). This implies the uniform stability in Theorem 18 of the source.',
       },
-      tightness: { 0.17: opposedLosses(0.5, 5) },
+      tightness: { ratio: 0.17, on: opposedLosses(0.5, 5) },
       mutants: {
         'eta*G^2/(3*n*(q - 3*beta))': 'divides the stability constant by 6',
         '2*eta*G^2/n': {

@@ -27,7 +27,7 @@ export default theorem({
     distance: {
       claim: 'E[argStability] <= 2*G/(mu*n)*(1 + theta)/(1 - theta)',
       provenance: { derived: 'docs/explanation/derivations.md#stability-with-momentum' },
-      tightness: { 0.99: opposedLosses(0) },
+      tightness: { ratio: 0.99, on: opposedLosses(0) },
       mutants: {
         '2*G/(mu*n)': { counterexample: opposedLosses(0.2), reason: 'claims the bound of SGD without momentum' },
         '2*G/(mu*n^2)*(1 + theta)/(1 - theta)': 'claims a bound of order 1/n^2 instead of 1/n',
@@ -40,7 +40,7 @@ export default theorem({
         derived:
           'The weight decay cancels in the gap, and the f_i are G-Lipschitz. So G times the first claim bounds their uniform stability, and hence the expected gap.',
       },
-      tightness: { 0.49: opposedLosses(0) },
+      tightness: { ratio: 0.49, on: opposedLosses(0) },
       mutants: {
         'G^2/(2*mu*n)': 'a quarter of the bound without momentum',
         '2*G^2/(mu*n^2)*(1 + theta)/(1 - theta)': {

@@ -49,7 +49,7 @@ export default theorem({
     'expectations over the $\\lceil\\log_2 n\\rceil$ levels. Within a block the increments are conditionally ' +
     'independent, and McDiarmid’s inequality bounds their moments. The Marcinkiewicz-Zygmund inequality then bounds ' +
     'each level by a multiple of $pn\\beta$.',
-  tightness: { 0.17: samplingTermOnly },
+  tightness: { ratio: 0.17, on: samplingTermOnly },
   mutants: {
     '4*M*sqrt(p*n) + p*sqrt(n)*beta': {
       counterexample: stabilityTermOnly,

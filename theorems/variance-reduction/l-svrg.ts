@@ -51,7 +51,7 @@ export default theorem({
     },
   },
 
-  tightness: { 0.9: identicalComponents(2, 1) },
+  tightness: { ratio: 0.9, on: identicalComponents(2, 1) },
   mutants: {
     'max(1 - 2*eta*mu, 1 - 1/m)^k*(D^2 + 4*eta^2*m*referenceSpread0)':
       'doubles both eta mu and 1/(2m) in the contraction factor',

@@ -40,7 +40,7 @@ export default theorem({
     conclusion: { scale: 'k', 'bounded-below(x)': '2/eta' },
   },
 
-  tightness: { 0.95: on(identicalComponents, { m: 1, b: 1, h: 1, T: 40 }) },
+  tightness: { ratio: 0.95, on: on(identicalComponents, { m: 1, b: 1, h: 1, T: 40 }) },
   mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'claims the rate O(1/k^2)' },
   without: {
     h: {

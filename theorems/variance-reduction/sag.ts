@@ -27,7 +27,7 @@ export default theorem({
       claim: 'E[gap] <= (1 - min(mu/(16*L), 1/(8*n)))^k*start',
       assumes: ['strongly-convex(mu)'],
       provenance: { published: 'schmidt2017, Theorem 1' },
-      tightness: { 0.3: on(identicalComponents(4), { T: 1 }) },
+      tightness: { ratio: 0.3, on: on(identicalComponents(4), { T: 1 }) },
       mutants: {
         '(1 - min(mu/(16*L), 1/(8*n)))^k*start/4': 'a quarter of the bound',
         '(1 - min(mu/L, 1/n))^k*start': 'omits the constants 16 and 8 from the rate',

@@ -58,7 +58,7 @@ export default theorem({
     },
   },
 
-  attainedAt: tableAtMinimizer([1, 0]),
+  tightness: { ratio: 1, on: tableAtMinimizer([1, 0]) },
   mutants: {
     '(1 - 1.1*eta*mu)*V0': 'replaces eta mu by 1.1 eta mu in the contraction factor',
     '(1 - mu/(3*L))*V0': {

@@ -45,7 +45,7 @@ export default theorem({
       'square(x - x*)': 'mu/(3*L) - rate',
     },
   },
-  tightness: { 0.98: on(smallestCurvature(0.1, 10), { T: 5 }) },
+  tightness: { ratio: 0.98, on: on(smallestCurvature(0.1, 10), { T: 5 }) },
   mutants: {
     '(1 - 2.5*rate)^k*(D^2 + memory*Delta)': 'claims 2.5 times the decrease per iteration',
     '(1 - rate)^k*D^2/4': 'omits the term of the gradient table, and divides the rest by 4',

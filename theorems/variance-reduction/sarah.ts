@@ -27,7 +27,7 @@ export default theorem({
     'do the rest.',
 
   testRanges: { T: '1', m: '1..6' },
-  tightness: { 0.35: scalarQuadratics([1, 1], 0.3, 5) },
+  tightness: { ratio: 0.35, on: scalarQuadratics([1, 1], 0.3, 5) },
   mutants: {
     'eta*L/(2 - eta*L)*gradSquared0': 'omits the first term',
     'gradSquared0/(mu*eta*(m + 1))': 'omits the second term',

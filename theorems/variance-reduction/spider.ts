@@ -32,10 +32,10 @@ export default theorem({
     'squared steps. The descent lemma has a multiple of each squared step to spare, which pays for it.',
 
   testRanges: { T: '1..5', m: '1..4', b: '1..2' },
-  tightness: {
-    0.95: on(identicalComponents(), { m: 1, b: 1, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
-    0.7: on(identicalComponents(), { m: 2, b: 2, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }),
-  },
+  tightness: [
+    { ratio: 0.95, on: on(identicalComponents(), { m: 1, b: 1, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }) },
+    { ratio: 0.7, on: on(identicalComponents(), { m: 2, b: 2, eta: '2/(L*(1 + sqrt(1 + 4*(m - 1)/b)))', T: 40 }) },
+  ],
   mutants: { 'Delta/(eta*k)': 'half the bound', '2*Delta/(eta*k^2)': 'claims the rate O(1/k^2)' },
   without: {
     eta: {

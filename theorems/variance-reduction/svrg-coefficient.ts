@@ -31,7 +31,7 @@ export default theorem({
       claim: 'V(g - alpha*h) >= (1 - r^2)*V(g)',
       provenance: { published: 'yin2023' },
       scale: 'V(g)',
-      attainedAt: on({ g: [1, -1, 0, 0], h: [1, -1, 1, -1], alpha: 0.5 }),
+      tightness: { ratio: 1, on: on({ g: [1, -1, 0, 0], h: [1, -1, 1, -1], alpha: 0.5 }) },
       mutants: {
         'V(g)/2': {
           counterexample: on({ g: [1, -1], h: [1, -1], alpha: 1 }),

@@ -30,7 +30,7 @@ export default theorem({
     'times the squared gradients. The descent lemma charges $\\eta^2L^3/2$ for them. That is a small fraction of ' +
     'the descent while $(\\eta L)^3m^2$ is small.',
 
-  tightness: { 0.74: on(identicalComponents, { h: 1, m: 1, T: 6 }) },
+  tightness: { ratio: 0.74, on: on(identicalComponents, { h: 1, m: 1, T: 6 }) },
   mutants: {
     'Delta/(eta*k)': 'half the bound',
     '3*L*Delta/k': {

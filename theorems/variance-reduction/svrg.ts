@@ -40,7 +40,10 @@ export default theorem({
         },
         { statement: '|x - x*|^2 <= 2/mu*(f(x) - f*)', reason: '$f$ is strongly convex', uses: ['strongly-convex'] },
       ],
-      tightness: { 0.19: scalarQuadratics([1, 1], { eta: '0.2/L', m: 3 }), 0.41: singleComponent() },
+      tightness: [
+        { ratio: 0.19, on: scalarQuadratics([1, 1], { eta: '0.2/L', m: 3 }) },
+        { ratio: 0.41, on: singleComponent() },
+      ],
       mutants: {
         '2*L*eta/(1 - 2*L*eta)*Delta': 'omits the first term',
         '(1/(mu*eta*m^2) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'replaces m by m^2',

@@ -17,6 +17,6 @@ export default theorem({
   method: myMethod,
   parameters: { beta: '[0, 0.9]', eta: '1/L', T: '1' },
   claim: 'gap <= L*D^2/6 when k == 1',
-  attainedAt: on(huber({ L: 1, kink: 1 / 3, start: 1 }), { beta: 0, T: 1 }),
+  tightness: { ratio: 1, on: on(huber({ L: 1, kink: 1 / 3, start: 1 }), { beta: 0, T: 1 }) },
   mutants: { 'L*D^2/6.1': 'just below the exact constant' },
 });

@@ -24,8 +24,8 @@ export default theorem({
   // Other forms: 'E[gap] <= ...', 'P[gap <= ...] >= 1 - delta', '... when k >= 1'.
   claim: 'gap <= L*D^2 / (4*k*h + 2)',
 
-  // Optional test cases that attain the bound. A bound that is 0.1% smaller must be refuted on them.
-  attainedAt: [worstCase(1, 10), worstCase(0.5, 4)],
+  // Optional test cases on which measured/bound reaches a ratio. With 1, a bound that is 0.1% smaller must be refuted.
+  tightness: { ratio: 1, on: [worstCase(1, 10), worstCase(0.5, 4)] },
 
   // Optional mutants: false variants that the check must refute, which shows that it is able to fail.
   mutants: { 'L*D^2 / (2*k + 1)^2': 'an accelerated rate' },

@@ -3,19 +3,19 @@
  * bound is attained or nearly so), and ablations (variants without one hypothesis).
  */
 
-import { BoundlabError, DefinitionError } from '../../common/errors.js';
+import { BoundlabError } from '../../common/errors.js';
 import { withoutUndefined } from '../../common/records.js';
-import { checkFields } from '../../common/validateFields.js';
+import { checkDefinition, checkFields } from '../../common/validateFields.js';
 import type { DeclaredCase, Mutant, Theorem } from '../definitions/theorem.js';
 import { readAblations } from './ablations.js';
 import { type CheckedTheorem, isExplicit, type NamedClaim } from './checkClaims.js';
 import type { Setting } from './hypotheses.js';
 import { readTestCase, readTestCases } from './testCases.js';
-import { MUTANT_FIELDS, type Rules, type TestCases } from './theoremSpec.js';
+import { type ClaimSpec, MUTANT_FIELDS, type Rules, TIGHTNESS_FIELDS } from './theoremSpec.js';
 
 export type Evidence = Pick<Theorem, 'mutants' | 'tight' | 'ablations'>;
 
-/** `attainedAt` promises that this multiple of the bound is refuted. */
+/** If a bound is attained, this multiple of it must be refuted. */
 const ATTAINED_RATIO = 0.999;
 
 /** @throws {@link BoundlabError} if a mutant has no meaning, or a test case does not fit the theorem. */
@@ -26,9 +26,9 @@ export function readEvidence(context: CheckedTheorem): Evidence {
   const byClaim = claims.map((claim, index) => readClaimEvidence(context, claim, index));
   const mutants = byClaim.flatMap((evidence) => evidence.mutants);
   const tight = byClaim.flatMap((evidence) => evidence.tight);
-  // With several claims, the theorem's own `attainedAt` and `without` are about any one of them.
+  // With several claims, the theorem's own `tightness` and `without` are about any one of them.
   if (hasNamedClaims) {
-    const shared = tightMutants(context, spec.attainedAt, ATTAINED_RATIO, context.at('attainedAt'), { anyClaim: true });
+    const shared = tightMutants(context, spec, context.at('tightness'), { anyClaim: true });
     mutants.push(...shared);
     tight.push(...shared.map(refutingCase));
   }
@@ -44,16 +44,19 @@ export function readEvidence(context: CheckedTheorem): Evidence {
 /** Returns the mutants that multiply the bound by a factor, each with the test case that must refute it. */
 function tightMutants(
   setting: Setting,
-  input: TestCases<Rules> | undefined,
-  factor: number,
+  { tightness = [] }: Pick<ClaimSpec<Rules>, 'tightness'>,
   where: string,
   target: Pick<Mutant, 'claim' | 'anyClaim'>,
 ): Mutant[] {
-  const why =
-    factor === ATTAINED_RATIO
-      ? 'the bound is attained on a test case'
-      : `measured/bound is at least ${factor} on a test case`;
-  return readTestCases(setting, input, where).map((on) => ({ ...target, factor, on, why }));
+  return [tightness].flat().flatMap((entry) => {
+    checkDefinition(entry, TIGHTNESS_FIELDS, ['ratio', 'on'], where);
+    const [factor, reached] =
+      entry.ratio === 1
+        ? [ATTAINED_RATIO, 'the bound is attained']
+        : [entry.ratio, `measured/bound is at least ${entry.ratio}`];
+    const why = `${reached} on a test case`;
+    return readTestCases(setting, entry.on, where).map((on) => ({ ...target, factor, on, why }));
+  });
 }
 
 const refutingCase = (mutant: Mutant): DeclaredCase => mutant.on as DeclaredCase;
@@ -64,17 +67,7 @@ function readClaimEvidence(
   index: number,
 ): { mutants: Mutant[]; tight: DeclaredCase[] } {
   const { where, spec } = claim;
-  const nearlyTight = Object.entries(spec.tightness ?? {}).flatMap(([ratio, input]) => {
-    if (!(Number(ratio) > 0 && Number(ratio) < 1))
-      throw new DefinitionError({
-        where: `${where}.tightness`,
-        problem: `the ratio ${ratio} is not between 0 and 1`,
-        advice: 'For the ratio 1 use `attainedAt`.',
-      });
-    return tightMutants(context, input, Number(ratio), `${where}.tightness`, { claim: index });
-  });
-  const attained = tightMutants(context, spec.attainedAt, ATTAINED_RATIO, `${where}.attainedAt`, { claim: index });
-  const scaledBounds = [...attained, ...nearlyTight];
+  const scaledBounds = tightMutants(context, spec, `${where}.tightness`, { claim: index });
   const written = Object.entries(spec.mutants ?? {}).map(([text, mutant]): Mutant => {
     if (typeof mutant !== 'string') checkFields(mutant, MUTANT_FIELDS, `${where}.mutants`);
     const { reason, counterexample } =

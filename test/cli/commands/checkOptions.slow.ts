@@ -54,7 +54,7 @@ describe('boundlab check', () => {
   it('passes a true claim that declares no mutant', async () => {
     const folder = emptyFolder();
     const path = writeTheorem(folder, 'untested', [
-      ['  attainedAt: [worstCase(1, 10), worstCase(0.5, 4)],\n', ''],
+      ['  tightness: { ratio: 1, on: [worstCase(1, 10), worstCase(0.5, 4)] },\n', ''],
       [/ {2}mutants: .*\n/, ''],
       [/ {2}without: \{[\s\S]*?\n {2}\},\n/, ''],
     ]);

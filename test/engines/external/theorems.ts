@@ -7,7 +7,7 @@ import { boundlab, type Ended, emptyFolder, jsonLines, writeText } from '../../c
 export const TIGHT = `assumes: ['convex', 'smooth(L)', 'minimizer'],
   parameters: { T: '1..10', eta: '1/L' },
   claim: 'gap <= L*D^2/(4*k + 2)',
-  attainedAt: on(huber({ L: 1, kink: 1/3, start: 1 }), { T: 1 })`;
+  tightness: { ratio: 1, on: on(huber({ L: 1, kink: 1/3, start: 1 }), { T: 1 }) }`;
 
 /** A bound in the mean, and one that only samples refute. */
 export const NOISY = `assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],

@@ -238,7 +238,7 @@ describe('a theorem in matrices', () => {
     const triangle = theorem({
       parameters: of,
       claim: '|mean_t G_t|_2 <= max_t |G_t|_2',
-      attainedAt: on({ G: [[[1, 0]], [[1, 0]]] }),
+      tightness: { ratio: 1, on: on({ G: [[[1, 0]], [[1, 0]]] }) },
     });
     expect(check(triangle).verdict).toBe('holds');
     expect(() => theorem({ parameters: of, claim: '|G|_F >= 0' })).toThrow(/a family of matrices/);

@@ -20,7 +20,7 @@ describe('a theorem about a user-defined function', () => {
   it('is checked for all parameter values, and its mutants are refuted', () => {
     const bound = theorem({
       ...parabola,
-      attainedAt: on({ h: 1, x0: 1, eta: 0.5, T: 3 }),
+      tightness: { ratio: 1, on: on({ h: 1, x0: 1, eta: 0.5, T: 3 }) },
       mutants: { '(1 - eta*h)^(2*k)*|x0 - x*|': 'twice the rate' },
     });
     const { verdict, mutants, scenarios, stages } = check(bound, { runs: 1, quick: true });

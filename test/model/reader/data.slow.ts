@@ -15,7 +15,7 @@ describe('a theorem about data', () => {
   it('is checked on random data, and its mutants are refuted', () => {
     const bound = theorem({
       ...norms,
-      attainedAt: on({ x: [1, 1, 1] }),
+      tightness: { ratio: 1, on: on({ x: [1, 1, 1] }) },
       mutants: { 'sqrt(d - 1)*|x|': 'an entry less' },
     });
     expect(check(bound)).toMatchObject({ verdict: 'holds', stages: { search: 'holds', mutation: 'holds' } });

@@ -101,7 +101,7 @@ it.each<[object, string]>([
   [{ asumes: [] }, 'Did you mean "assumes"?'],
   [{ assumes: {} }, 'expected a list'],
   [{ computation: { observe: 1 } }, 'only in a TypeScript file'],
-  [{ claim: null, claims: { rate: { claim: 'gap <= 1', attainedAt: {} } } }, 'only in a TypeScript file'],
+  [{ claim: null, claims: { rate: { claim: 'gap <= 1', tightness: {} } } }, 'only in a TypeScript file'],
   [{ claim: null, claims: { rate: null } }, 'expected an object'],
   [{ claim: null, claims: { rate: { claim: 'gap <= 1' } }, mutants: { 0: 'zero' } }, 'to which of the claims'],
   [{ method: { init: 1 } }, 'unknown field "init"'],

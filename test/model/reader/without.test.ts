@@ -18,7 +18,7 @@ describe('an ablation', () => {
       'mine',
       theorem({
         ...statement,
-        attainedAt: doubled({ x: 1 }),
+        tightness: { ratio: 1, on: doubled({ x: 1 }) },
         mutants: { x: 'the factor forgotten' },
         without: { 'the factor 2': { variant: { factor: 3 }, reason: 'three times' } },
       }),

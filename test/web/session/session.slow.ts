@@ -28,7 +28,10 @@ describe('Session', () => {
       when: 'm < n',
       claim: 'E[|x - x0|] <= eta*G*k',
       testRanges: { T: '1..3', m: '2..3' },
-      attainedAt: on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }), { m: 2, eta: 1, T: 1 }),
+      tightness: {
+        ratio: 1,
+        on: on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }), { m: 2, eta: 1, T: 1 }),
+      },
     });
     const own = new Session({ ...library, theorems: { subset } }, () => 0);
     const { sweep } = answer('subset', { sweep: 'parameters.m' }, own);
