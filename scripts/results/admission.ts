@@ -8,7 +8,7 @@ import { library } from '../../src/api/handbook.js';
 import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../src/engines/proofs/lean/records.js';
 import { reportError, VITEST } from './steps.js';
 
-export const THEOREM_RULES = ['test/handbook/core.slow.ts'];
+export const THEOREM_RULES = ['test/handbook/core.slow.ts', 'test/handbook/fieldOrder.test.ts'];
 export const ROW_RULES = [
   'test/handbook/surveyRows.slow.ts',
   'test/handbook/experiments.slow.ts',

@@ -9,7 +9,6 @@ import type { Claim } from '../../src/model/definitions/claim.js';
 import { citation } from '../../src/model/definitions/reference.js';
 import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { hasFact } from '../../src/model/problems/assumption.js';
-import { specOf } from '../../src/model/reader/theorem.js';
 import { effortOf } from '../../src/model/simulation/effort.js';
 import { drawTestCase } from '../../src/model/simulation/generateTestCase.js';
 import { theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
@@ -47,20 +46,6 @@ it('can typeset the formulas of every summary', () => {
     const parts = theorems[id].summary!.split('$');
     expect(parts.length % 2, `${id}: Add the missing dollar sign.`).toBe(1);
     for (const latex of parts.filter((_, i) => i % 2 === 1)) expect(() => mathml(latex), id).not.toThrow();
-  }
-});
-
-it('states each core theorem before its evidence', () => {
-  const statement = ['assumes', 'method', 'computation', 'parameters', 'where', 'when', 'claim', 'claims'];
-  const evidence = ['testRanges', 'proof', 'proofSketch', 'tightness', 'examples', 'mutants', 'without', 'experiment'];
-  for (const id of core) {
-    const spec = specOf(theorems[id])!;
-    for (const part of [spec, ...Object.values(spec.claims ?? {})]) {
-      const fields = Object.keys(part);
-      const statementEnd = fields.findLastIndex((field) => statement.includes(field));
-      const misplaced = fields.slice(0, statementEnd).filter((field) => evidence.includes(field));
-      expect(misplaced, `${id}: Move ${misplaced.join(', ')} below the statement.`).toEqual([]);
-    }
   }
 });
 

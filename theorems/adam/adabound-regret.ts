@@ -5,8 +5,6 @@ export default theorem({
   title: 'AdaBound without momentum: corrected regret bound',
   summary:
     'The regret of AdaBound depends on all increases of the inverse step sizes, and not only on their last values',
-  notes: 'Savarese reported the error in 2019. The counterexample and the correction here are ours.',
-  source: ['luo2019, Theorem 4', 'savarese2019'],
 
   assumes: ['online-losses', 'box(Dinf)', 'lipschitz-losses(G)'],
   method: [
@@ -26,9 +24,23 @@ export default theorem({
     upper: '$\\eta_u$ upper clipping limit [X^2/F]',
   },
   claim: 'regret <= Dinf^2/2*S + (2*sqrt(k) - 1)*upper*G^2 when k >= 1',
+
+  source: ['luo2019, Theorem 4', 'savarese2019'],
   provenance: {
     derived:
       'In each coordinate, summation by parts bounds the distance terms by Dinf^2/2 times the sum of the increases of u. The gradient terms sum to at most (2 sqrt(k) - 1) upper G^2/2.',
+  },
+
+  proofIdea:
+    'In each coordinate, the squared distance to the best point is weighted by the inverse step size. Each increase ' +
+    'of this weight adds to the regret, and a later decrease need not cancel it.',
+
+  mutants: {
+    'Dinf^2/6*S + (2*sqrt(k) - 1)*upper*G^2': {
+      counterexample: withEqualLimits(0.05, 56),
+      reason: 'divides the term of the distances by 3',
+    },
+    'Dinf^2/2*S': { counterexample: withEqualLimits(10, 1), reason: 'omits the term of the gradients' },
   },
   falseClaims: {
     'regret <= Dinf^2/2*|u|_1 + (2*sqrt(k) - 1)*upper*G^2 when k >= 1': {
@@ -55,10 +67,6 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'In each coordinate, the squared distance to the best point is weighted by the inverse step size. Each increase ' +
-    'of this weight adds to the regret, and a later decrease need not cancel it.',
-
   examples: on(linearOnBox({ radius: 0.5, slopes: [[1], [1], [1], [1], [1], [0]], start: [1] }), {
     alpha: 0.01,
     beta2: 0.0001,
@@ -66,13 +74,8 @@ export default theorem({
     upper: 0.5,
     T: 6,
   }),
-  mutants: {
-    'Dinf^2/6*S + (2*sqrt(k) - 1)*upper*G^2': {
-      counterexample: withEqualLimits(0.05, 56),
-      reason: 'divides the term of the distances by 3',
-    },
-    'Dinf^2/2*S': { counterexample: withEqualLimits(10, 1), reason: 'omits the term of the gradients' },
-  },
+
+  notes: 'Savarese reported the error in 2019. The counterexample and the correction here are ours.',
 });
 
 /** With equal limits, AdaBound is online gradient descent with the step size rate/√t. */

@@ -6,17 +6,10 @@ export default theorem({
   summary:
     'For any gradients, if $\\beta_1 \\le \\beta_2$ and $\\eta\\lambda \\le 1$, each weight of AdamW ends within ' +
     '$\\frac{1}{\\lambda}\\sqrt{1 + O(\\eta\\lambda)}$ of 0, up to a term that decays geometrically',
+
   setting:
     'Let AdamW, without epsilon and bias correction, see any gradients of one weight, with $\\beta_1 \\le \\beta_2$ ' +
     'and $\\eta\\lambda \\le 1$.',
-  notes:
-    'The source bounds the average update by 1 in the limit, and concludes that a convergent run ends in the box ' +
-    'of radius 1/lambda. The first claim is our finite form of that bound, without epsilon and bias correction. ' +
-    'Its constant grows with C, the logarithm of the range of v. A single update can be as large as U, which is ' +
-    '7.3 for the betas 0.9 and 0.999.',
-  source: 'xie2024',
-  tier: 'core',
-
   parameters: {
     T: '1..inf',
     g: '(-inf, inf)^T',
@@ -64,8 +57,8 @@ export default theorem({
       },
     },
     any: {
-      claim: '|x_T| <= r*|x_0| + (1 - r)*U/lambda',
       summary: 'a larger box for every step size',
+      claim: '|x_T| <= r*|x_0| + (1 - r)*U/lambda',
       provenance: {
         derived:
           'By the Cauchy-Schwarz inequality, |m_t| <= U sqrt(v_t). So |x_t| <= (1 - eta lambda) |x_{t-1}| + eta U; unroll this recursion.',
@@ -73,6 +66,9 @@ export default theorem({
       tightness: { ratio: 1, on: growingGradients() },
     },
   },
+
+  source: 'xie2024',
+
   proofIdea:
     'The weight is a moving average of the updates $-m/(\\lambda\\sqrt{v})$. By Jensen’s inequality $m^2$ is at ' +
     'most the average of the squared gradients with the memory $\\beta_1$. So a squared update exceeds 1 only by a ' +
@@ -86,6 +82,13 @@ export default theorem({
     lambda: '[0.1, 1]',
     beta2: '[0.5, 0.999]',
   },
+
+  notes:
+    'The source bounds the average update by 1 in the limit, and concludes that a convergent run ends in the box ' +
+    'of radius 1/lambda. The first claim is our finite form of that bound, without epsilon and bias correction. ' +
+    'Its constant grows with C, the logarithm of the range of v. A single update can be as large as U, which is ' +
+    '7.3 for the betas 0.9 and 0.999.',
+  tier: 'core',
 });
 
 /** Gradients that grow by the factor beta2/beta1 per iteration. With eta lambda = 1, the weight is the last update. */

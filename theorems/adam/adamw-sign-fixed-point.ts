@@ -6,13 +6,6 @@ export default theorem({
   summary:
     'On an $L$-smooth function, AdamW with $\\beta_1 = \\beta_2 = 0$ stays in the box $\\|x\\|_\\infty \\le ' +
     '1/\\lambda$, and its mean KKT residual on that box is at most $\\frac{\\Delta}{\\eta k} + 2\\eta d L$',
-  notes:
-    'The source shows that the limit of a convergent full-batch run of AdamW is a KKT point of f on the box; a ' +
-    'statement about limits alone cannot be tested, so this is a rate for the case without moving averages. Inside ' +
-    'the box, the residual |∇f(x)|_1 + lambda <∇f(x), x> is nonnegative, and it is 0 exactly at the KKT points. If ' +
-    'f is convex, it is at least lambda times the optimality gap on the box.',
-  source: 'xie2024',
-  tier: 'core',
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: 'x+ = (1 - eta*lambda)*x - eta*sign(∇f(x))',
@@ -42,20 +35,30 @@ export default theorem({
       },
     },
     box: {
-      claim: '|x|_inf <= 1/lambda when inside',
       summary: 'the iterates stay in the box',
+      claim: '|x|_inf <= 1/lambda when inside',
       provenance: {
         derived: 'The next iterate is a convex combination of x and the point -sign(∇f(x))/lambda of the box.',
       },
       mutants: { '1/(2*lambda)': 'halves the radius of the box' },
     },
   },
+
+  source: 'xie2024',
+
   proofIdea:
     'A step moves a fraction $\\eta\\lambda$ of the way to the vertex of the box that minimizes the linearization: ' +
     'it is a Frank-Wolfe step. Its linear part gains $\\eta$ times the left side. No weight moves by more than ' +
     '$2\\eta$, so curvature costs at most $2\\eta^2 dL$. Add up over the steps.',
 
   testRanges: { T: '1..40', lambda: '[0.01*sqrt(L/Delta), 10*sqrt(L/Delta)]', eta: '[0.0001/lambda, 1/lambda]' },
+
+  notes:
+    'The source shows that the limit of a convergent full-batch run of AdamW is a KKT point of f on the box; a ' +
+    'statement about limits alone cannot be tested, so this is a rate for the case without moving averages. Inside ' +
+    'the box, the residual |∇f(x)|_1 + lambda <∇f(x), x> is nonnegative, and it is 0 exactly at the KKT points. If ' +
+    'f is convex, it is at least lambda times the optimality gap on the box.',
+  tier: 'core',
 });
 
 function scalarQuadratic() {

@@ -6,17 +6,13 @@ export default theorem({
   summary:
     'The weights of AdamW are an exponential moving average of $-u_t/\\lambda$, where $u_t$ are the updates, with ' +
     'the time scale $\\frac{1}{\\eta\\lambda}$',
+
   setting:
     'Let one weight start at 0 and take the steps $x_t = (1 - \\eta\\lambda)x_{t-1} - \\eta u_t$ of AdamW, with any ' +
     'updates $|u_t| \\le 1$.',
-  notes:
-    'The claims concern one weight and any updates of size at most 1. To keep the time scale at a fixed fraction ' +
-    'of the run, the weight decay must be inversely proportional to the number of steps.',
-  source: 'wang2024',
   parameters: { T: '1..inf', u: '[-1, 1]^T', m: '1..inf', eta: '(0, 1]', lambda: '(0, 1]' },
-  testRanges: { T: '1..60', m: '1..60', eta: '[0.001, 0.5]', lambda: '[0.01, 1]' },
-  when: 'm <= T',
   where: { a: 'eta*lambda', x_0: '0', x_t: '(1 - eta*lambda)*x_{t-1} - eta*u_t' },
+  when: 'm <= T',
   symbols: {
     T: 'number of steps',
     u: 'updates of Adam, over the learning rate',
@@ -29,17 +25,17 @@ export default theorem({
   claims: {
     average: {
       claim: 'x_T = sum_t a*(1 - a)^(T - t)*(-u_t/lambda)',
-      provenance: { derived: 'Unroll the recursion x_t = (1 - a) x_{t-1} + a (-u_t/lambda) from x_0 = 0.' },
       scale: 'eta',
+      provenance: { derived: 'Unroll the recursion x_t = (1 - a) x_{t-1} + a (-u_t/lambda) from x_0 = 0.' },
       mutants: {
         'sum_t lambda*(1 - lambda)^(T - t)*(-u_t/lambda)':
           'averages over 1/lambda iterations instead of 1/(eta lambda)',
       },
     },
     memory: {
+      summary: 'what all but the last m updates add falls exponentially with m',
       claim: '|x_T + eta*sum_{t=1}^{m} (1 - a)^(t - 1)*u_{T+1-t}| <= exp(-a*m)/lambda',
       provenance: { conjectured: true },
-      summary: 'what all but the last m updates add falls exponentially with m',
       tightness: { ratio: 0.9, on: on({ u: tabulate(60, () => 1), m: 1, eta: 0.1, lambda: 1 }) },
       mutants: {
         'exp(-lambda*m)/lambda':
@@ -47,7 +43,16 @@ export default theorem({
       },
     },
   },
+
+  source: 'wang2024',
+
   proofIdea:
     'A step keeps the fraction $1 - \\eta\\lambda$ of the weight, and fills the rest with $-u_t/\\lambda$. That is ' +
     'the recursion of an exponential moving average: unroll it.',
+
+  testRanges: { T: '1..60', m: '1..60', eta: '[0.001, 0.5]', lambda: '[0.01, 1]' },
+
+  notes:
+    'The claims concern one weight and any updates of size at most 1. To keep the time scale at a fixed fraction ' +
+    'of the run, the weight decay must be inversely proportional to the number of steps.',
 });

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'If $\\|g\\|_\\infty \\le G_\\infty$ almost surely, AMSGrad with a constant step size $\\alpha \\propto ' +
     '1/\\sqrt{T}$ has a mean squared gradient norm of $O(d/\\sqrt{T})$ in expectation',
-  notes:
-    'The bound has the three terms of Zhou et al., of the orders 1/(alpha k), alpha d and d/k, with constants of ' +
-    'our own. Chen et al. analyze decreasing step sizes, which cost a logarithm.',
-  source: ['zhou2018', 'chen2019, for steps that fade'],
-  tier: 'core',
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'surely-bounded-gradient(G)'],
   method: amsGrad({ c1: 1, c2: 1 }),
@@ -35,27 +30,16 @@ export default theorem({
     changes: 'term of the changes of the preconditioner',
   },
   claim: 'E[meanGradSquared] <= (Ginf + eps)*(start + noise + changes) when k >= 1',
+
+  source: ['zhou2018', 'chen2019, for steps that fade'],
   provenance: { derived: 'docs/explanation/derivations.md#amsgrad' },
+
   proofIdea:
     'Follow the point to which momentum would still carry the run: it takes scaled steps of SGD. The scale depends ' +
     'on the newest gradient, but it only ever shrinks, so all its changes together are bounded. The rest is the ' +
     'descent lemma, with scales between $1/(G + \\epsilon)$ and $1/\\epsilon$.',
 
-  testRanges: {
-    T: '1..20',
-    beta1: '{0, 0.5, 0.9}',
-    beta2: '{0.9, 0.5, 0.999}',
-    alpha: '[0.01*G/L, 10*G/L]',
-    eps: '[0.1*G, 10*G]',
-  },
   tightness: { ratio: 0.8, on: on(noiselessHuber(), { beta2: 0.5, beta1: 0, alpha: '0.06*G/L', eps: 'G', T: 3000 }) },
-  examples: on(huber({ L: 1, kink: 1, start: 2 }), noNoise({ sigma2: 0 }), {
-    beta1: 0.5,
-    beta2: 0.9,
-    alpha: '0.05*G/L',
-    eps: 'G',
-    T: 400,
-  }),
   mutants: {
     '(Ginf + eps)*(start/2 + noise + changes)': 'half of the first term',
     'Ginf*(start + noise + changes)': 'omits epsilon from the leading factor',
@@ -74,6 +58,25 @@ export default theorem({
       reason: 'the gradients are far larger than the assumed bound',
     },
   },
+  examples: on(huber({ L: 1, kink: 1, start: 2 }), noNoise({ sigma2: 0 }), {
+    beta1: 0.5,
+    beta2: 0.9,
+    alpha: '0.05*G/L',
+    eps: 'G',
+    T: 400,
+  }),
+  testRanges: {
+    T: '1..20',
+    beta1: '{0, 0.5, 0.9}',
+    beta2: '{0.9, 0.5, 0.999}',
+    alpha: '[0.01*G/L, 10*G/L]',
+    eps: '[0.1*G, 10*G]',
+  },
+
+  notes:
+    'The bound has the three terms of Zhou et al., of the orders 1/(alpha k), alpha d and d/k, with constants of ' +
+    'our own. Chen et al. analyze decreasing step sizes, which cost a logarithm.',
+  tier: 'core',
 });
 
 function noiselessHuber() {

@@ -14,7 +14,6 @@ export default theorem({
   summary:
     'For convex losses with bounded gradients on a box, AMSGrad with step sizes $\\alpha/\\sqrt{t}$ and the ' +
     'momentum $\\beta_1\\lambda^{t-1}$, where $\\lambda < 1$, has regret $O(\\sqrt{k \\log k})$',
-  source: 'reddi2018, Theorem 4',
 
   assumes: ['online-losses', 'box(Dinf)'],
   method: onlineAmsGrad(AS_IN_SOURCE),
@@ -24,12 +23,15 @@ export default theorem({
     lambda: '$\\lambda$ decay factor of the momentum [1]',
   },
   claim: `regret <= ${START} + ${MOMENTUM} + ${STEPS} when k >= 1 and Q > 0`,
+
+  source: 'reddi2018, Theorem 4',
   provenance: { published: 'reddi2018, Theorem 4', versionRead: 'ICLR 2018' },
 
   proofIdea:
     'Expand the squared distance to the fixed decision in the metric of the step. The maximum keeps the steps from ' +
     'growing, so these terms telescope. The momentum adds a term that its decay keeps small, and the squared steps ' +
     'add up to a harmonic sum under a square root.',
+
   mutants: {
     [`${START} + ${MOMENTUM}`]: { counterexample: corner(20), reason: 'omits the term proportional to the step size' },
     [STEPS]: { counterexample: corner(0.05), reason: 'omits both terms of the diameter Dinf' },

@@ -10,7 +10,6 @@ export default theorem({
   summary:
     'For convex losses with bounded gradients on a box, AMSGrad with step sizes $\\alpha/\\sqrt{t}$ and a constant ' +
     '$\\beta_1 < \\sqrt{\\beta_2}$ has regret $O(\\sqrt{k \\log k})$',
-  source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
 
   assumes: ['online-losses', 'box(Dinf)'],
   method: onlineAmsGrad(UNCORRECTED),
@@ -47,19 +46,22 @@ export default theorem({
       },
     },
     plain: {
+      summary: 'without momentum, half of the second term suffices',
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha)*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/(1 - beta2))*Q/2 when k >= 1 and Q > 0 and beta1 == 0',
-      summary: 'without momentum, half of the second term suffices',
       provenance: { conjectured: true },
       tightness: { ratio: 1, on: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
     },
   },
+
+  source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
 
   proofIdea:
     'Write each gradient as a difference of two successive momenta: up to terms that telescope, the regret is that ' +
     'against the momenta. Expand the squared distance to the fixed decision in the metric of the step; as the ' +
     'maximum keeps the steps from growing, these terms telescope too. The squared steps add up to a harmonic sum ' +
     'under a square root, which gives the logarithm.',
+
   examples: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75, T: 60 }),
   testRanges: {
     T: '1..60',

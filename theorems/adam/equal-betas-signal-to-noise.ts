@@ -7,17 +7,15 @@ export default theorem({
   summary:
     'If $\\beta_1 = \\beta_2$, the size of an update is $1/\\sqrt{1 + s^2/m^2}$, where $m$ and $s^2$ are the ' +
     'moving mean and variance of the gradients',
-  setting: 'Let Adam with $\\beta_1 = \\beta_2$ and no epsilon see any gradients of one weight.',
-  source: 'orvieto2025',
 
+  setting: 'Let Adam with $\\beta_1 = \\beta_2$ and no epsilon see any gradients of one weight.',
   parameters: { k: '2..inf', g: '(-inf, inf)^k', beta: '(0, 1)', beta2: 'beta' },
-  testRanges: { k: '2..30', g: '[-1, 1]^k', beta: '[0.1, 0.999]' },
-  when: '|g_1| > 0.01',
   where: {
     m: '(1 - beta)*sum_i beta^(k - i)*g_i/(1 - beta^k)',
     v: '(1 - beta2)*sum_i beta2^(k - i)*g_i^2/(1 - beta2^k)',
     variance: '(1 - beta)*sum_i beta^(k - i)*(g_i - m)^2/(1 - beta^k)',
   },
+  when: '|g_1| > 0.01',
   symbols: {
     k: 'steps made',
     g: 'gradients of one weight',
@@ -29,16 +27,16 @@ export default theorem({
   claims: {
     ratio: {
       claim: '|m|/sqrt(v) = 1/sqrt(1 + variance/m^2) when m != 0',
-      provenance: { published: 'orvieto2025' },
       scale: '1',
+      provenance: { published: 'orvieto2025' },
       mutants: {
         '|m|/sqrt(m^2 + mean_i (g_i - m)^2)': 'computes the variance with equal weights instead of exponential weights',
       },
     },
     bounded: {
+      summary: 'so no step is longer than the learning rate',
       claim: '|m|/sqrt(v) <= 1',
       provenance: { derived: 'The denominator in the claim `ratio` is at least 1.' },
-      summary: 'so no step is longer than the learning rate',
       tightness: { ratio: 1, on: on({ g: [0.3, 0.3, 0.3], beta: 0.9 }) },
       without: {
         beta2: {
@@ -49,8 +47,13 @@ export default theorem({
       },
     },
   },
+
+  source: 'orvieto2025',
+
   proofIdea:
     'With equal betas both averages weigh the past alike. The mean square is then the squared mean plus the ' +
     'variance.',
+
   examples: growingGradients,
+  testRanges: { k: '2..30', g: '[-1, 1]^k', beta: '[0.1, 0.999]' },
 });

@@ -7,11 +7,7 @@ export default theorem({
   summary:
     'After the gradient jumps from 0 to a constant, the updates of Adam with $\\beta_1 = 0.9$ and $\\beta_2 \\le ' +
     '0.999$ reach up to 6.57 times the learning rate',
-  notes:
-    'The gradient changes from r to 1, and the learning rate is 1. With the betas 0.9 and 0.999 the twelfth update ' +
-    'is the largest. With 0.9 and 0.95 the overshoot is only about 10 percent.',
 
-  where: { 'f(x)': 'x' },
   method: [
     'm0 = r*∇f(x0)',
     'v0 = (r*∇f(x0))^2',
@@ -20,9 +16,8 @@ export default theorem({
     'x+ = x - m+/sqrt(v+)',
   ],
   parameters: { beta1: '[0, 1)', beta2: '[0.9, 0.999]', r: '[0, 1]', x0: '0' },
-  testRanges: { T: '40', beta1: '[0, 0.95]' },
+  where: { 'f(x)': 'x' },
   symbols: { k: 'steps since the jump', r: 'the gradient before it' },
-  falseClaims: { '|x+ - x| <= 2': 'folklore: a step of Adam is about as long as the learning rate' },
   claims: {
     steps: {
       claim: '|x - x-| = (1 - (1 - r)*beta1^k)/sqrt(1 - (1 - r^2)*beta2^k) when k >= 1',
@@ -51,8 +46,16 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'The mean of the gradients takes in a jump at the pace $1 - \\beta_1$, the mean of their squares only at ' +
     '$1 - \\beta_2$. After a large jump the step is for a while $(1 - \\beta_1^k)/\\sqrt{1 - \\beta_2^k}$ times the ' +
     'rate, far above 1.',
+
+  falseClaims: { '|x+ - x| <= 2': 'folklore: a step of Adam is about as long as the learning rate' },
+  testRanges: { T: '40', beta1: '[0, 0.95]' },
+
+  notes:
+    'The gradient changes from r to 1, and the learning rate is 1. With the betas 0.9 and 0.999 the twelfth update ' +
+    'is the largest. With 0.9 and 0.95 the overshoot is only about 10 percent.',
 });

@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'If $\\|g\\|_\\infty \\le G_\\infty$ almost surely, Adam with any $\\beta_2$, and with $1 - \\beta_1$ and ' +
     '$\\eta$ of order $1/\\sqrt{T}$, has a mean squared gradient norm of $O(1/\\sqrt{T})$ in expectation',
-  source: ['guo2021', 'li2023adam'],
 
   assumes: [
     'smooth(L)',
@@ -48,9 +47,9 @@ export default theorem({
       },
     },
     euclidean: {
+      summary: 'the same with the bound G on the Euclidean norm, which is at least Ginf',
       claim:
         'E[meanGradSquared] <= (G + eps)*(2*Delta/(eta*k) + sigma2/eps*(1 - beta1 + 1/((1 - beta1)*k))) when k >= 1',
-      summary: 'the same with the bound G on the Euclidean norm, which is at least Ginf',
       provenance: { derived: 'docs/explanation/derivations.md#adam-with-a-fixed-epsilon' },
       proof: {
         from: 1,
@@ -81,12 +80,15 @@ export default theorem({
     },
   },
 
+  source: ['guo2021', 'li2023adam'],
+
   proofIdea:
     'Each coordinate has a step size between $\\eta/(G + \\epsilon)$ and $\\eta/\\epsilon$. So the descent lemma ' +
     'gives a decrease of the squared gradient over $G + \\epsilon$ and of a multiple of the squared step, up to the ' +
     'squared error of the momentum over $\\epsilon$. That error contracts by $\\beta_1$ in each iteration, and ' +
     'grows with the noise and the change of the gradient. For these step sizes, the decrease by the squared step ' +
     'absorbs the change of the gradient.',
+
   without: {
     eta: {
       counterexample: on(noiseless(), { beta1: 0, eta: '3*(1 - beta1)*eps/L', T: 20 }),

@@ -5,12 +5,6 @@ export default theorem({
   summary:
     'For every $\\beta_2 < 1$ there is unbiased noise for $f(x) = x$ under which Adam without momentum increases ' +
     '$f$ at a linear rate in expectation',
-  notes:
-    'The stochastic gradient is 2m - 1 with probability 1/m, and -1 otherwise. The source states that such a ' +
-    'problem exists for all beta1 < sqrt(beta2), with a sufficiently large constant that it does not give. This is ' +
-    'its construction for beta1 = 0, with explicit constants. The step size is 1.',
-  source: 'reddi2018, Theorem 3',
-  tier: 'core',
 
   method: [
     'i ~ 1..m',
@@ -24,11 +18,11 @@ export default theorem({
   claims: {
     climbs: {
       claim: 'E[f(x)] >= c*k',
+      samplingBound: '-k/sqrt(1 - beta2) <= f(x) <= k/sqrt(1 - beta2)',
       provenance: {
         derived:
           'A large gradient moves x down by at most 1/sqrt(1 - beta2). Otherwise x moves up by 1/sqrt(beta2 v + 1 - beta2), and E[v] <= E[g^2] = 4m - 3. By Jensen’s inequality the mean step is at least c.',
       },
-      samplingBound: '-k/sqrt(1 - beta2) <= f(x) <= k/sqrt(1 - beta2)',
       tightness: { ratio: 1, on: on({ m: 5, beta2: 0, T: 3 }) },
       mutants: {
         '(1 - 1/m - 1/(m*sqrt(1 - beta2)))*k': {
@@ -38,19 +32,28 @@ export default theorem({
       },
     },
     rare: {
-      claim: 'c >= 1/(12*sqrt(m)) when m >= 8/(1 - beta2)',
       summary: 'the drift is positive if the large gradient is rare enough',
+      claim: 'c >= 1/(12*sqrt(m)) when m >= 8/(1 - beta2)',
       provenance: {
         derived: 'For such m, the first term of c is at least 7/(16 sqrt(m)) and the second is at most 1/sqrt(8m).',
       },
       mutants: { 'when m >= 2': 'omits the condition that the large gradient is rare' },
     },
   },
+
+  source: 'reddi2018, Theorem 3',
+
   proofIdea:
     'The rare large gradient enters its own denominator, so its step is at most $1/\\sqrt{1 - \\beta_2}$, however ' +
     'large it is. The mean of $v$ is at most $4m - 3$. So by Jensen’s inequality the frequent small gradients make ' +
     'mean steps of the order $1/\\sqrt{m}$, which outweighs $1/m$.',
 
-  testRanges: { T: '1..3', m: '2..16', beta2: '[0, 0.99]' },
   examples: on({ m: 16, beta2: 0.5, T: 2 }),
+  testRanges: { T: '1..3', m: '2..16', beta2: '[0, 0.99]' },
+
+  notes:
+    'The stochastic gradient is 2m - 1 with probability 1/m, and -1 otherwise. The source states that such a ' +
+    'problem exists for all beta1 < sqrt(beta2), with a sufficiently large constant that it does not give. This is ' +
+    'its construction for beta1 = 0, with explicit constants. The step size is 1.',
+  tier: 'core',
 });

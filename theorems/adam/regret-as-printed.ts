@@ -7,10 +7,6 @@ export default theorem({
   summary:
     'On periodic linear losses, projected Adam with bias correction and $\\beta_1 = 0$ exceeds the regret bound of ' +
     'Kingma and Ba',
-  notes:
-    'The losses and the projection are those of Reddi et al., whose lower bound without bias correction is ' +
-    '`adam/reddi-online-counterexample`.',
-  source: 'reddi2018, Theorem 1',
 
   assumes: ['online-losses', 'box(Dinf)', 'coordinate-lipschitz-losses(Ginf)'],
   method: onlineAdam({ alpha: 'alpha/sqrt(k + 1)' }),
@@ -30,6 +26,26 @@ export default theorem({
     first: 'term of the bound with the corrected second moment',
     third: 'term of the bound that does not grow',
   },
+  claims: {
+    linear: {
+      summary: 'the lower bound of Reddi et al. also holds with bias correction',
+      assumes: ['rare-large-gradient(C, slope, radius)'],
+      claim: 'regret >= k*slope*radius*(2*C - 4)/3 when mod(k, 3) == 0 and beta2 <= min(1/5, 1/C^2)',
+      provenance: {
+        derived:
+          'Let the slope be 1, and let round t have the large gradient. The corrected second moment is a weighted mean of the squared gradients. It is at least 4 C^2/5 in round t, and C^2 if t = 1. In the next two rounds it is at most 2 and 6/5. So these two steps undo the first, and each period starts at x = radius. Its loss is at least (C - 2) radius, and the best point has the loss -(C - 2) radius.',
+      },
+      mutants: { 'k*slope*radius*(2*C - 4)/2': '1.5 times the lower bound' },
+    },
+  },
+
+  source: 'reddi2018, Theorem 1',
+
+  proofIdea:
+    'Adam divides the large gradient by its own size and soon forgets it, so two small gradients undo its step. ' +
+    'Each period adds at least a constant to the regret, while the bound grows like the square root of the number ' +
+    'of rounds.',
+
   falseClaims: {
     'regret <= first + alpha*Ginf/sqrt(1 - beta2)*Q + third when k >= 1': {
       source: 'kingma2015, Theorem 4.1',
@@ -58,22 +74,9 @@ export default theorem({
       },
     },
   },
-  claims: {
-    linear: {
-      assumes: ['rare-large-gradient(C, slope, radius)'],
-      claim: 'regret >= k*slope*radius*(2*C - 4)/3 when mod(k, 3) == 0 and beta2 <= min(1/5, 1/C^2)',
-      summary: 'the lower bound of Reddi et al. also holds with bias correction',
-      provenance: {
-        derived:
-          'Let the slope be 1, and let round t have the large gradient. The corrected second moment is a weighted mean of the squared gradients. It is at least 4 C^2/5 in round t, and C^2 if t = 1. In the next two rounds it is at most 2 and 6/5. So these two steps undo the first, and each period starts at x = radius. Its loss is at least (C - 2) radius, and the best point has the loss -(C - 2) radius.',
-      },
-      mutants: { 'k*slope*radius*(2*C - 4)/2': '1.5 times the lower bound' },
-    },
-  },
-  proofIdea:
-    'Adam divides the large gradient by its own size and soon forgets it, so two small gradients undo its step. ' +
-    'Each period adds at least a constant to the regret, while the bound grows like the square root of the number ' +
-    'of rounds.',
-
   examples: on(reddiLosses({ C: 3, slope: 1, radius: 1 }), { alpha: 0.5, beta2: 0.1, lambda: 0.01, T: 300 }),
+
+  notes:
+    'The losses and the projection are those of Reddi et al., whose lower bound without bias correction is ' +
+    '`adam/reddi-online-counterexample`.',
 });

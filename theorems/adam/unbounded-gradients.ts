@@ -8,22 +8,15 @@ export default theorem({
   title: 'Adam without bounded gradients: convergence to a neighborhood',
   summary:
     'On a smooth function with variance at most $\\sigma^2$, Adam with $\\beta_1 < \\sqrt{\\beta_2}$ and $\\alpha \\propto 1/\\sqrt{T}$ has a mean gradient norm of $O(1/\\sqrt{T}) + O(\\sigma\\sqrt{d})$ in expectation',
-  notes:
-    'Zhang et al. prove a result of this form for random reshuffling and a variance that may grow with the gradient, if ' +
-    'beta2 is close enough to 1. We could not consult their threshold and constants, so this bound is our own, for ' +
-    'independent samples of bounded variance and epsilon = 0. The term in sigma is necessary: see ' +
-    'adam/reddi-stochastic-counterexample.',
-  source: 'zhang2022',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: adam({ eps: 0 }),
   parameters: { beta2: '(0, 1)', beta1: '[0, sqrt(beta2))', c: '(0, inf)', alpha: 'c*sqrt(Delta/L)' },
-  testRanges: { T: '1..16', beta2: '[0.1, 0.999]', c: '[0.001, 1]' },
-  when: 'Delta > 0',
   where: {
     U: '(1 - beta1)/sqrt((1 - beta2)*(1 - beta1^2/beta2))',
     C: 'U*(U/2 + (2 + U)*beta1/(1 - beta1) + sqrt(2)/(1 - beta2))',
   },
+  when: 'Delta > 0',
   symbols: {
     alpha: 'step size [X]',
     c: 'step size in units of sqrt(Delta/L)',
@@ -31,14 +24,16 @@ export default theorem({
     C: 'factor of the lag of the moving averages',
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|_1] <= Delta/(alpha*k) + C*alpha*d*L + (3 + U)*sqrt(d*sigma2) when k >= 1',
+
+  source: 'zhang2022',
   provenance: { derived: 'docs/explanation/derivations.md#adam-without-bounded-gradients' },
+
   proofIdea:
     'Every update is bounded, so the gradient changes little within the memory of the moving averages. Up to that ' +
     'lag and the noise, each coordinate moves by $\\alpha$ against the sign of its partial derivative. The descent ' +
     'lemma turns this into a decrease by $\\alpha \\|\\nabla f\\|_1$.',
 
   tightness: { ratio: 0.8, on: on(slope, { c: 0.002, T: 1500 }) },
-  examples: on(slope, { c: 0.016, T: 400 }),
   mutants: {
     'Delta/(alpha*k) + (3 + U)*sqrt(d*sigma2)': {
       counterexample: on(slope, { c: 1, T: 100 }),
@@ -56,4 +51,12 @@ export default theorem({
       reason: 'the steps of AdaGrad shrink before it reaches the minimizer',
     },
   },
+  examples: on(slope, { c: 0.016, T: 400 }),
+  testRanges: { T: '1..16', beta2: '[0.1, 0.999]', c: '[0.001, 1]' },
+
+  notes:
+    'Zhang et al. prove a result of this form for random reshuffling and a variance that may grow with the gradient, if ' +
+    'beta2 is close enough to 1. We could not consult their threshold and constants, so this bound is our own, for ' +
+    'independent samples of bounded variance and epsilon = 0. The term in sigma is necessary: see ' +
+    'adam/reddi-stochastic-counterexample.',
 });

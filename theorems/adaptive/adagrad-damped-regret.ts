@@ -6,18 +6,29 @@ export default theorem({
   summary:
     'For convex losses on a box, the damping $\\delta$ adds $\\frac{d\\delta D_\\infty^2}{2\\alpha}$ to the ' +
     'regret bound of AdaGrad',
-  notes:
-    'Mukkamala and Hein restate the bound of Duchi et al. without this term. Their own Theorem 4.1 has such a term.',
-  source: ['mukkamala2017, Theorem 2.1', 'duchi2011'],
 
   assumes: ['online-losses', 'box(Dinf)'],
   method: ['v+ = v + ∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(sqrt(v+) + delta))'],
   where: ['delta > 0', 'alpha > 0'],
   symbols: { alpha: 'step size [X]', delta: 'damping [F/X]' },
   claim: 'regret <= (Dinf^2/(2*alpha) + alpha)*sum_i sqrt(v[i]) + d*delta*Dinf^2/(2*alpha)',
+
+  source: ['mukkamala2017, Theorem 2.1', 'duchi2011'],
   provenance: {
     derived:
       'Follow the proof of adaptive/adagrad-diagonal-regret. In each coordinate the distances telescope to at most Dinf^2 (sqrt(v) + delta)/(2 alpha), and the damping only decreases the other sum.',
+  },
+
+  proofIdea:
+    'The distances telescope to $D_\\infty^2/(2\\alpha)$ times the last denominator of each coordinate. This ' +
+    'denominator includes the damping $\\delta$. A bound without it cannot hold, because the method hardly moves if ' +
+    '$\\delta$ is large.',
+
+  mutants: {
+    '(Dinf^2/(2*alpha) + alpha)*sum_i sqrt(v[i]) + d*delta*Dinf^2/(4*alpha)': {
+      counterexample: linearLoss(100),
+      reason: 'halves the term of the damping',
+    },
   },
   falseClaims: {
     'regret <= (Dinf^2/(2*alpha) + alpha)*sum_i sqrt(v[i])': {
@@ -40,19 +51,11 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'The distances telescope to $D_\\infty^2/(2\\alpha)$ times the last denominator of each coordinate. This ' +
-    'denominator includes the damping $\\delta$. A bound without it cannot hold, because the method hardly moves if ' +
-    '$\\delta$ is large.',
-
-  testRanges: { alpha: '[0.05*Dinf, 20*Dinf]' },
   examples: linearLoss(4),
-  mutants: {
-    '(Dinf^2/(2*alpha) + alpha)*sum_i sqrt(v[i]) + d*delta*Dinf^2/(4*alpha)': {
-      counterexample: linearLoss(100),
-      reason: 'halves the term of the damping',
-    },
-  },
+  testRanges: { alpha: '[0.05*Dinf, 20*Dinf]' },
+
+  notes:
+    'Mukkamala and Hein restate the bound of Duchi et al. without this term. Their own Theorem 4.1 has such a term.',
 });
 
 /** The loss x on [0, 1] from x = 1, shifted by -1/2. */

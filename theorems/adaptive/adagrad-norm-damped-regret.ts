@@ -7,13 +7,14 @@ export default theorem({
   summary:
     'For convex losses on a set of diameter $R$ and any $\\eta$, the regret is at most ' +
     '$(\\frac{R^2}{2\\eta} + \\eta)\\sqrt{b_0^2 + \\sum_t \\|g_t\\|^2}$',
-  source: 'streeter2010',
 
   assumes: ['online-losses', 'bounded-set(R)'],
   method: onlineAdaGradNorm,
   where: ['eta > 0', 'b0 > 0'],
   symbols: { R: 'diameter of the set [X]', eta: 'step size [X]', b0: '$b_0$ square root of the initial sum [F/X]' },
   claim: 'regret <= (R^2/(2*eta) + eta)*sqrt(s)',
+
+  source: 'streeter2010',
   provenance: {
     derived:
       'The steps eta/sqrt(s+) do not increase, so the distances telescope to at most R^2 sqrt(s)/(2 eta). The sum of |g|^2/sqrt(s+) is at most 2 sqrt(s).',
@@ -32,6 +33,7 @@ export default theorem({
       'nonnegative((sqrt(s+) - sqrt(s))^2)': 'eta/(2*sqrt(s+))',
     },
   },
+
   mutants: {
     'R^2/(2*eta)*sqrt(s)': {
       counterexample: corner('R', 1),

@@ -9,14 +9,15 @@ export default theorem({
   title: 'AdaGrad-Norm: regret bound',
   summary:
     'For convex losses on a set of diameter $R$, the regret is at most $\\sqrt{2} R \\sqrt{\\sum_t \\|g_t\\|^2}$',
-  notes: 'The best constant step size in hindsight gives the same bound without the factor sqrt(2).',
-  source: 'streeter2010',
 
   assumes: ['online-losses', 'bounded-set(R)'],
   method: ['s+ = s + |∇l(x)|^2', 'x+ = proj(x - R*∇l(x)/sqrt(2*s+))'],
   symbols: { R: 'diameter of the set [X]' },
   claim: 'regret <= sqrt(2)*R*sqrt(s) when s > 0',
+
+  source: 'streeter2010',
   provenance: { published: 'streeter2010' },
+
   proofIdea:
     'As steps shrink, the squared distances telescope to the squared diameter over twice the last step. And ' +
     '$\\sum_k a_k/\\sqrt{a_0 + \\dots + a_k} \\le 2\\sqrt{\\sum_k a_k}$ for the squared gradients. The step makes ' +
@@ -40,4 +41,6 @@ export default theorem({
       reason: 'the diameter is ten times the assumed one',
     },
   },
+
+  notes: 'The best constant step size in hindsight gives the same bound without the factor sqrt(2).',
 });

@@ -10,10 +10,7 @@ export default theorem({
   summary:
     'On a convex $G$-Lipschitz function, D-Adaptation reaches a gap of $O(D G \\log(D/d_0)/\\sqrt{k})$ without ' +
     'knowing $D$',
-  notes:
-    'The weights r are lower estimates of D. They only grow, but need not reach D. The sum of squares starts at ' +
-    'G^2, as in the non-asymptotic bound of the source.',
-  source: 'defazio2023',
+
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: [
     'r0 = d0',
@@ -25,15 +22,13 @@ export default theorem({
     'r+ = max(r, (|v+|^2/sqrt(s+) - e+)/(2*|v+|))',
   ],
   parameters: { q: '(0, 1]', d0: 'q*D' },
-  testRanges: { T: '1..60', q: '[0.001, 1]' },
+  where: { N: 'k/(1 + log(D/d0)) - 1' },
+  when: 'Delta > 0',
   symbols: {
     q: 'first guess over the distance',
     d0: 'first guess of the distance [X]',
     N: 'steps that count: k over a logarithm',
   },
-  when: 'Delta > 0',
-  where: { N: 'k/(1 + log(D/d0)) - 1' },
-  examples: on(absoluteValue, { q: 0.2, T: 50 }),
   claims: {
     rate: {
       claim: 'bestGap <= 4*exp(1)*D*G*sqrt(k + 1)/N when N > 0',
@@ -46,15 +41,15 @@ export default theorem({
       },
     },
     weighted: {
+      summary: 'from which it follows',
       claim: 'sum_{j<k} r_j*(f(x_j) - f*) <= 4*D*r*sqrt(s)',
       provenance: { conjectured: true },
-      summary: 'from which it follows',
       mutants: { 'D*r*sqrt(s)/2': 'an eighth of the bound' },
     },
     estimate: {
+      summary: 'the guess is never too large',
       claim: 'r <= D',
       provenance: { published: 'defazio2023' },
-      summary: 'the guess is never too large',
       tightness: { ratio: 1, on: on(absoluteValue, { q: 1 }) },
       mutants: {
         'D/2': 'claims that the distance estimate never exceeds D/2',
@@ -62,9 +57,19 @@ export default theorem({
       },
     },
   },
+
+  source: 'defazio2023',
+
   proofIdea:
     'The guess $r$ is a lower bound on $D$ that convexity draws from past gradients. Expanding the squared distance ' +
     'to the minimizer bounds the gaps, weighted by the guesses, by $4Dr$ times the square root of the summed ' +
     'squared gradients. As the guess only grows, from $d_0$ to $D$ at most, there is a time at which the earlier ' +
     'guesses add up to $N/e$ times the current one.',
+
+  examples: on(absoluteValue, { q: 0.2, T: 50 }),
+  testRanges: { T: '1..60', q: '[0.001, 1]' },
+
+  notes:
+    'The weights r are lower estimates of D. They only grow, but need not reach D. The sum of squares starts at ' +
+    'G^2, as in the non-asymptotic bound of the source.',
 });

@@ -8,9 +8,7 @@ export default theorem({
   summary:
     'On a convex $G$-Lipschitz function, DoG projected onto a ball of radius $R$ that contains a minimizer reaches ' +
     'a gap of $O(R G \\log(R/d_0)/\\sqrt{k})$',
-  notes:
-    'With exact subgradients. Steps are projected on the ball of radius R about x0; r is the largest distance from x0 so far.',
-  source: 'ivgi2023',
+
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: [
     'r0 = d0',
@@ -20,14 +18,13 @@ export default theorem({
     'r+ = max(r, |x+ - x0|)',
   ],
   parameters: { q: '(0, inf)', d0: 'q*D', p: '[1, inf)', R: 'max(p*D, d0)' },
-  testRanges: { T: '1..40', q: '[0.001, 3]', p: '[1, 1000]' },
+  when: 'D > 0',
   symbols: {
     q: 'first step over D',
     d0: 'length of the first step [X]',
     R: 'radius of the ball [X]',
     p: 'R/D, at least',
   },
-  when: 'D > 0',
   claims: {
     ball: {
       claim: 'bestGap <= 7/2*R*G*(1 + log2(R/d0))/sqrt(k) when k >= 1',
@@ -69,9 +66,17 @@ export default theorem({
       },
     },
   },
+
+  source: 'ivgi2023',
+
   proofIdea:
     'Expand the squared distance to the minimizer, and weigh each step by $r \\le R$. Summed by parts, the ' +
     'distances leave a difference of two squares, at most $4Dr + r^2$. The squared steps obey ' +
     '$\\sum_k a_k/\\sqrt{a_0 + \\dots + a_k} \\le 2\\sqrt{\\sum_k a_k}$. As the weights at most double in a step, ' +
     'at some time the earlier ones add up to $k/(1 + \\log_2(r/d_0))$ times the current one.',
+
+  testRanges: { T: '1..40', q: '[0.001, 3]', p: '[1, 1000]' },
+
+  notes:
+    'With exact subgradients. Steps are projected on the ball of radius R about x0; r is the largest distance from x0 so far.',
 });

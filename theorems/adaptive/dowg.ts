@@ -9,9 +9,7 @@ export default theorem({
   summary:
     'Projected onto a ball that contains a minimizer, DoWG has the rate $O(1/\\sqrt{k})$ on convex Lipschitz ' +
     'functions and $O(1/k)$ on smooth convex ones, without tuning',
-  notes:
-    'Like DoG, but gradients are weighted by r, the largest distance from the start so far. Steps are projected on the ball of radius R about x0.',
-  source: 'khaled2023',
+
   assumes: ['convex', 'minimizer'],
   method: [
     'r0 = d0',
@@ -21,20 +19,18 @@ export default theorem({
     'r+ = max(r, |x+ - x0|)',
   ],
   parameters: { q: '(0, inf)', d0: 'q*D', p: '[1, inf)', R: 'max(p*D, d0)' },
-  testRanges: { T: '1..40', q: '[0.001, 3]', p: '[1, 1000]' },
+  when: 'D > 0',
   symbols: {
     q: 'first step over D',
     d0: 'length of the first step [X]',
     R: 'radius of the ball [X]',
     p: 'R/D, at least',
   },
-  when: 'D > 0',
-
   claims: {
     ball: {
+      assumes: ['lipschitz(G)'],
       claim: 'bestGap <= 7/2*R*G*sqrt((1 + 3*log2(R/d0))/k) when k >= 1',
       provenance: { derived: 'docs/explanation/derivations.md#distance-over-gradients' },
-      assumes: ['lipschitz(G)'],
       mutants: {
         '7/2*R*G/sqrt(k)': {
           counterexample: on(absoluteValue(20), { q: 1e-12, p: 1 }),
@@ -43,10 +39,10 @@ export default theorem({
       },
     },
     smooth: {
+      summary: 'the same steps profit from smoothness',
+      assumes: ['smooth(L)'],
       claim: 'bestGap <= 49/2*L*R^2*(1 + 3*log2(R/d0))/k when k >= 1',
       provenance: { derived: 'docs/explanation/derivations.md#distance-over-gradients' },
-      assumes: ['smooth(L)'],
-      summary: 'the same steps profit from smoothness',
       mutants: {
         '49/2*L*R^2/k': {
           counterexample: on(distanceToMatrix({ norm: 'entries', target: [[3]] }), { q: 1e-20, p: 1, T: 60 }),
@@ -67,8 +63,16 @@ export default theorem({
       },
     },
   },
+
+  source: 'khaled2023',
+
   proofIdea:
     'Expand the squared distance to the minimizer, weigh each step by $r^2$, and sum by parts: that is the last ' +
     'claim. As the weights at most quadruple in a step, at some time the earlier ones add up to ' +
     '$k/(1 + 3\\log_2(r/d_0))$ times the current one. Then $D, r \\le R$.',
+
+  testRanges: { T: '1..40', q: '[0.001, 3]', p: '[1, 1000]' },
+
+  notes:
+    'Like DoG, but gradients are weighted by r, the largest distance from the start so far. Steps are projected on the ball of radius R about x0.',
 });

@@ -10,17 +10,14 @@ export default theorem({
   summary:
     'With bounded variance, tuned parameters and no weight decay, Lion has a mean $\\ell_1$ gradient norm of ' +
     '$O(T^{-1/4})$ in expectation',
-  notes:
-    'Lion steps against the signs of beta1 m + (1 - beta1) g, where m averages the gradients with beta2. Steps are measured in the max ' +
-    'norm and gradients in its dual, l1; C is the smoothness between these, and rho = ' +
-    'sqrt(d). With both 1 - beta of order T^(-1/2) and eta of order T^(-3/4), the bound is of order T^(-1/4). ' +
-    'Here m starts at the first gradient, whereas in the source it starts at 0.',
-  source: 'chen2023lion, for the method',
 
   assumes: ['norm-smooth(C)', 'dual-ratio(rho)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: warmStartLion,
   parameters: { c: '(0, inf)', eta: 'c*sqrt(Delta/C)', beta1: '[0, 1)', beta2: '[0, 1)' },
-  testRanges: { T: '1..40', c: '[0.01, 10]', beta1: '[0, 0.95]', beta2: '[0, 0.99]' },
+  where: {
+    lag: '2*beta1*eta*C/(1 - beta2)',
+    noise: '2*rho*sqrt(sigma2)*((1 + beta1/(1 - beta2))/k + sqrt((1 - beta1)^2 + beta1^2*(1 - beta2)/(1 + beta2)))',
+  },
   when: 'Delta > 0',
   symbols: {
     c: 'length of a step, in units of one that suits the function',
@@ -28,12 +25,11 @@ export default theorem({
     lag: 'price of the age of the momentum [F/X]',
     noise: 'what the two averages leave of the noise [F/X]',
   },
-  where: {
-    lag: '2*beta1*eta*C/(1 - beta2)',
-    noise: '2*rho*sqrt(sigma2)*((1 + beta1/(1 - beta2))/k + sqrt((1 - beta1)^2 + beta1^2*(1 - beta2)/(1 + beta2)))',
-  },
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*k) + eta*C/2 + lag + noise when k >= 1',
+
+  source: 'chen2023lion, for the method',
   provenance: { derived: 'docs/explanation/derivations.md#steepest-descent-with-momentum' },
+
   proofIdea:
     'A step of fixed length gains the dual norm of the gradient, less twice the error of the momentum. Gradients ' +
     'change by at most $\\eta C$ a step, so that error is a geometric series. Of the noise, the two averages leave ' +
@@ -52,4 +48,11 @@ export default theorem({
       reason: 'omits the noise term, although signs follow the median of skewed noise and not its mean',
     },
   },
+  testRanges: { T: '1..40', c: '[0.01, 10]', beta1: '[0, 0.95]', beta2: '[0, 0.99]' },
+
+  notes:
+    'Lion steps against the signs of beta1 m + (1 - beta1) g, where m averages the gradients with beta2. Steps are measured in the max ' +
+    'norm and gradients in its dual, l1; C is the smoothness between these, and rho = ' +
+    'sqrt(d). With both 1 - beta of order T^(-1/2) and eta of order T^(-3/4), the bound is of order T^(-1/4). ' +
+    'Here m starts at the first gradient, whereas in the source it starts at 0.',
 });

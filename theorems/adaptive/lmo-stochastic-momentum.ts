@@ -13,15 +13,11 @@ export default theorem({
   summary:
     'With bounded variance and tuned parameters, normalized steepest descent with momentum in any norm has a mean ' +
     'dual gradient norm of $O(T^{-1/4})$ in expectation',
-  notes:
-    'steepest(m) is the unit vector of the norm that points most against m. The dual norm is at most rho times the Euclidean one: for m by n weights, ' +
-    'sqrt(min(m, n)) for Muon and sqrt(m n) for signs. With a of order T^(-1/2) and eta of order T^(-3/4), the bound is of order T^(-1/4).',
-  source: ['cutkosky2020', 'pethick2025'],
 
   assumes: ['norm-smooth(C)', 'dual-ratio(rho)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['m+ = g(x) if k = 0 else (1 - a)*m + a*g(x)', 'x+ = x + eta*steepest(m+)'],
   parameters: { c: '(0, inf)', eta: 'c*sqrt(Delta/C)', a: '(0, 1]' },
-  testRanges: { T: '1..40', c: '[0.01, 10]' },
+  where: { floor: 'rho*sqrt(sigma2)*(1/(a*k) + sqrt(a/(2 - a)))', lag: 'eta*C*(1 - a)/a' },
   when: 'Delta > 0',
   symbols: {
     a: 'weight of the newest gradient in the average',
@@ -30,9 +26,11 @@ export default theorem({
     floor: 'noise that the average does not remove [F/X]',
     lag: 'price of the age of the average [F/X]',
   },
-  where: { floor: 'rho*sqrt(sigma2)*(1/(a*k) + sqrt(a/(2 - a)))', lag: 'eta*C*(1 - a)/a' },
   claim: 'E[mean_{j<k} |∇f(x_j)|_*] <= Delta/(eta*k) + eta*C/2 + 2*(floor + lag) when k >= 1',
+
+  source: ['cutkosky2020', 'pethick2025'],
   provenance: { derived: 'docs/explanation/derivations.md#steepest-descent-with-momentum' },
+
   proofIdea:
     'A step of fixed length gains the dual norm of the gradient, less twice the error of the momentum. That error ' +
     'is lag, a geometric series, plus averaged noise. The noise is averaged in the Euclidean norm, which costs the ' +
@@ -59,4 +57,9 @@ export default theorem({
       reason: 'uses the Euclidean smoothness constant, which is too small for this norm',
     },
   },
+  testRanges: { T: '1..40', c: '[0.01, 10]' },
+
+  notes:
+    'steepest(m) is the unit vector of the norm that points most against m. The dual norm is at most rho times the Euclidean one: for m by n weights, ' +
+    'sqrt(min(m, n)) for Muon and sqrt(m n) for signs. With a of order T^(-1/2) and eta of order T^(-3/4), the bound is of order T^(-1/4).',
 });

@@ -9,10 +9,6 @@ export default theorem({
   summary:
     'For convex $G$-Lipschitz components with a common minimizer, MoMo with the averaging weight $a$ has a mean ' +
     'expected gap of at most $\\frac{G D}{a\\sqrt{k}}$',
-  notes:
-    'b + <d, y> is a moving average of tangent planes, less the least losses, which must be known. A step projects ' +
-    'on the half-space where it is at most 0; it is not capped.',
-  source: 'schaipp2023',
 
   assumes: ['finite-sum(n)', 'convex@each', 'lipschitz(G)@each', 'interpolation', 'minimizer'],
   method: [
@@ -22,7 +18,6 @@ export default theorem({
     'x+ = x - max(b+ + <d+, x>, 0)/|d+|^2*d+',
   ],
   parameters: { a: '(0, 1]' },
-  testRanges: { T: '1..3', a: '[0.05, 1]' },
   symbols: { a: 'weight of the newest example in the averages: one less the momentum' },
   claims: {
     rate: {
@@ -40,15 +35,24 @@ export default theorem({
       },
     },
     closer: {
+      summary: 'no step of any run leads away from the minimizer',
       claim: '|x+ - x*|^2 + |x+ - x|^2 <= |x - x*|^2',
       provenance: { published: 'schaipp2023' },
-      summary: 'no step of any run leads away from the minimizer',
       tightness: { ratio: 1, on: absoluteValue },
     },
   },
+
+  source: 'schaipp2023',
+
   proofIdea:
     'A mean of tangent planes lies below the same mean of the losses, so the half-space contains the minimizer, and ' +
     'Pythagoras applies. After a projection the old average is 0 at the iterate, and the new one is $a$ times the ' +
     'excess loss of the example. So a step lowers the squared distance by at least the square of that over $G^2$. ' +
     'Add up, and use Jensen’s inequality.',
+
+  testRanges: { T: '1..3', a: '[0.05, 1]' },
+
+  notes:
+    'b + <d, y> is a moving average of tangent planes, less the least losses, which must be known. A step projects ' +
+    'on the half-space where it is at most 0; it is not capped.',
 });

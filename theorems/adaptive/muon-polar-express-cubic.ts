@@ -11,14 +11,11 @@ function optimalCubic(l: number) {
 export default theorem({
   title: 'Polar Express: the optimal cubic polynomial',
   summary: 'The odd cubic that best approximates 1 uniformly on $[l, 1]$ is a rescaled Newton-Schulz step',
+
   setting:
     'Let the singular values of a matrix lie between $l$ and 1, and apply the odd cubic that brings them nearest to ' +
     '1.',
-  notes: 'The error equioscillates at l, 1/alpha and 1. The next iteration works on the interval [2 - beta, beta].',
-  source: ['amsel2025', 'chen2014'],
-
   parameters: { l: '(0, 1)', s: '[l, 1]', q: '(-inf, inf)', r: '(-inf, inf)' },
-  testRanges: { l: '[0.01, 0.99]', q: '[0, 5]', r: '[-5, 5]' },
   where: { alpha: 'sqrt(3/(1 + l + l^2))', beta: '4/(2 + l*(1 + l)*alpha^3)' },
   symbols: {
     l: 'smallest singular value, where the largest is 1',
@@ -38,13 +35,20 @@ export default theorem({
       },
     },
     best: {
+      summary: 'every odd cubic errs as much at l, 1/alpha or 1',
       claim: 'max(|1 - q*l - r*l^3|, |1 - q/alpha - r/alpha^3|, |1 - q - r|) >= beta - 1',
       provenance: { published: 'amsel2025' },
-      summary: 'every odd cubic errs as much at l, 1/alpha or 1',
       tightness: { ratio: 1, on: on({ ...optimalCubic(0.1), s: 0.1 }) },
     },
   },
+
+  source: ['amsel2025', 'chen2014'],
+
   proofIdea:
     'The cubic acts on each singular value alone. Its error has the same size at three points, with alternating ' +
     'signs. By Chebyshev’s theorem no other odd cubic is better at all three.',
+
+  testRanges: { l: '[0.01, 0.99]', q: '[0, 5]', r: '[-5, 5]' },
+
+  notes: 'The error equioscillates at l, 1/alpha and 1. The next iteration works on the interval [2 - beta, beta].',
 });

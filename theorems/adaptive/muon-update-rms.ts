@@ -6,21 +6,16 @@ export default theorem({
   summary:
     'The update of Muon for an $A \\times B$ matrix of full rank has the RMS $1/\\sqrt{\\max(A, B)}$, and that of ' +
     'Adam on sign noise tends to $\\sqrt{(1 - \\beta_1)/(1 + \\beta_1)}$',
-  setting: 'Let Muon step along the polar factor of a gradient of full rank, with $A$ rows and $B$ columns.',
-  notes:
-    'For Adam it tends to 0.229 if beta_1 = 0.9. Muon times 0.2 sqrt(max(A, B)) moves as much as Adam does in ' +
-    'practice.',
-  source: 'liu2025',
 
+  setting: 'Let Muon step along the polar factor of a gradient of full rank, with $A$ rows and $B$ columns.',
   parameters: { A: '1..inf', B: '1..inf', G: '(-inf, inf)^(A x B)', k: '1..inf', beta1: '[0, 1)', beta2: '[0, 1)' },
-  testRanges: { A: '1..6', B: '1..6', G: '[-2, 2]^(A x B)', k: '1..6', beta1: '[0, 0.95]', beta2: '[0, 0.999]' },
-  when: 'sigmaMin(G) > 0.01',
   where: {
     U: "G*(G'*G)^(-1/2)",
     g: '~ signs^k',
     m: '(1 - beta1)*sum_t beta1^(k - t)*g_t/(1 - beta1^k)',
     v: '(1 - beta2)*sum_t beta2^(k - t)*g_t^2/(1 - beta2^k)',
   },
+  when: 'sigmaMin(G) > 0.01',
   symbols: {
     A: 'rows',
     B: 'columns',
@@ -43,9 +38,9 @@ export default theorem({
       },
     },
     adam: {
+      summary: 'the mean square of Adam’s step',
       claim: 'E[m^2/v] = (1 - beta1)/(1 + beta1)*(1 + beta1^k)/(1 - beta1^k)',
       provenance: { conjectured: true },
-      summary: 'the mean square of Adam’s step',
       mutants: {
         '1': 'claims that the updates have root mean square 1',
         '(1 - beta1)/(1 + beta1)': 'uses the limit for large k at every iteration',
@@ -55,8 +50,17 @@ export default theorem({
       },
     },
   },
+
+  source: 'liu2025',
+
   proofIdea:
     'A polar factor has $\\min(A, B)$ singular values of 1, and so that squared norm. It is spread over $AB$ ' +
     'entries.',
+
   examples: on({ G: rows('1 2; 2 1; 0 1'), k: 6, beta1: 0.9, beta2: 0.99 }),
+  testRanges: { A: '1..6', B: '1..6', G: '[-2, 2]^(A x B)', k: '1..6', beta1: '[0, 0.95]', beta2: '[0, 0.999]' },
+
+  notes:
+    'For Adam it tends to 0.229 if beta_1 = 0.9. Muon times 0.2 sqrt(max(A, B)) moves as much as Adam does in ' +
+    'practice.',
 });

@@ -31,7 +31,6 @@ export default theorem({
   summary:
     'On a separable least-squares problem, AdaGrad, RMSProp and Adam misclassify every new negative example, and the ' +
     'solution of least norm makes no error',
-  source: 'wilson2017, Lemma 3.1 and Section 3.3',
 
   setting:
     'Let least squares start at 0, on more positive than negative examples. The features of an example are its label, ' +
@@ -60,23 +59,26 @@ export default theorem({
       },
     },
     signs: {
-      claim: 'spread = 1',
       summary: 'all weights of an adaptive method have the same absolute value',
+      claim: 'spread = 1',
       provenance: { published: 'wilson2017, Lemma 3.1', versionRead: 'NeurIPS 2017' },
       mutants: { 'spread >= 1.5': 'claims that the informative feature gets a larger weight' },
     },
     leastNorm: {
-      claim: 'error <= 0',
       summary: 'the solution of least norm classifies every new example correctly',
+      claim: 'error <= 0',
       provenance: { published: 'wilson2017, Section 3.3', versionRead: 'NeurIPS 2017' },
       mutants: { 'error >= missed/10': 'claims that the solution of least norm shares some of these errors' },
     },
   },
 
+  source: 'wilson2017, Lemma 3.1 and Section 3.3',
+
   proofIdea:
     'The vector $s = \\operatorname{sign}(X^\\top y)$ satisfies $Xs = 4y$. At a multiple of $s$, the gradient is a ' +
     'multiple of $X^\\top y$, and dividing each coordinate by its size gives a multiple of $s$ again. On a new ' +
     'example, the two constant features then outweigh the label.',
+
   examples: sevenExamples,
 
   notes:

@@ -8,10 +8,7 @@ export default theorem({
   summary:
     'On a convex $G$-Lipschitz function, Prodigy reaches a gap of $O(D G/\\sqrt{k})$ up to logarithms, and its ' +
     'estimate of $D$ is never too large',
-  notes:
-    'r is its guess of D, which grows from d0. It need not reach D: on |x|, from a small d0, it stays near one half ' +
-    'of it.',
-  source: 'mishchenko2023, Theorem 1',
+
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: [
     'r0 = d0',
@@ -22,14 +19,13 @@ export default theorem({
     'r+ = max(r, e+/|x+ - x0|)',
   ],
   parameters: { q: '(0, 1]', d0: 'q*D' },
-  testRanges: { T: '1..60', q: '[0.001, 1]' },
+  where: { N: 'k/(1 + 2*log(D/d0)) - 1' },
+  when: 'Delta > 0',
   symbols: {
     q: 'first guess over the distance',
     d0: 'first guess of the distance [X]',
     N: 'steps that count: k over a logarithm',
   },
-  where: { N: 'k/(1 + 2*log(D/d0)) - 1' },
-  when: 'Delta > 0',
   claims: {
     rate: {
       claim: 'bestGap <= D*G*(2 + log(1 + k))*sqrt(2*exp(1)/N) when N > 0',
@@ -62,10 +58,19 @@ export default theorem({
       },
     },
   },
+
+  source: 'mishchenko2023, Theorem 1',
+
   proofIdea:
     'The guess $r$ is a lower bound on $D$ that convexity draws from past gradients. Expanding the squared distance ' +
     'to the minimizer bounds the gaps, weighted by $r_j^2$, by $DGr$ times the square root of the sum of these ' +
     'weights, up to a logarithm. As the guess only grows, from $d_0$ to $D$ at most, there is a time at which the ' +
     'earlier weights add up to $N/e$ times the current one.',
+
   examples: [absoluteValue, on(absoluteValue, { q: 0.1 }), on(absoluteValue, { q: 0.5, T: 3000 })],
+  testRanges: { T: '1..60', q: '[0.001, 1]' },
+
+  notes:
+    'r is its guess of D, which grows from d0. It need not reach D: on |x|, from a small d0, it stays near one half ' +
+    'of it.',
 });

@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'If $\\|g\\| \\le G$ almost surely and $\\eta \\le \\varepsilon/L$, RMSProp with any $\\beta_2$ has an expected mean ' +
     'squared gradient of at most $(G + \\varepsilon)(\\frac{2\\Delta}{\\eta k} + \\frac{\\sigma^2}{\\varepsilon})$',
-  source: 'guo2021, for the argument',
 
   assumes: [
     'smooth(L)',
@@ -21,6 +20,8 @@ export default theorem({
   where: ['G > 0', '0 <= beta2 < 1', 'eps > 0', '0 < eta <= eps/L'],
   symbols: { eps: '$\\varepsilon$ constant added to the denominator [F/X]', eta: 'step size [X]' },
   claim: 'E[meanGradSquared] <= (G + eps)*(2*Delta/(eta*k) + sigma2/eps) when k >= 1',
+
+  source: 'guo2021, for the argument',
   provenance: {
     derived:
       'Each entry of the step is that of g divided by a number between eps and G + eps. With the descent lemma, E f(x+) <= f(x) - eta/2 (|∇f(x)|^2/(G + eps) - sigma^2/eps). Sum over the iterations.',
@@ -32,6 +33,7 @@ export default theorem({
     step: { 'descent(x, x+)': '2/eta', preconditioned: '2/(G*eta^2)', 'bounded-variance': '1/eps' },
     conclusion: { scale: 'k/(G + eps)', 'bounded-below(x)': '2/eta' },
   },
+
   tightness: { ratio: 0.98, on: noiseless('100*G', 1) },
   mutants: {
     '(G + eps)*(2*Delta/(eta*k) + sigma2/(2*eps))': {

@@ -4,9 +4,6 @@ export default theorem({
   title: 'Bias-corrected RMSProp, by coordinates and at a random iterate',
   summary:
     'With almost surely bounded gradients, the expected squared gradient at a uniformly random iterate is $O(1/T)$ plus a floor that is proportional to $-\\log\\beta$',
-  notes:
-    'The method is a system of indexed equations, as in the source. For the same bound on the mean over the iterations, see adaptive/rmsprop-nonconvex.',
-  source: 'defossez2022, Theorem 2',
 
   assumes: ['smooth(L)', 'unbiased', '|∇f(x; ξ)|_inf <= R - sqrt(eps)'],
   method: [
@@ -22,17 +19,24 @@ export default theorem({
     'tau ~ 0..T-1',
     'C = 4*d*R^2/sqrt(1 - beta) + alpha*d*R*L/(1 - beta)',
   ],
-  claim: `E[|∇f(x_tau)|^2]
-    <= 2*R*(f(x_0) - f*)/(alpha*T) + C*(log(1 + R^2/((1 - beta)*eps))/T - log(beta))`,
-  provenance: { published: 'defossez2022, Theorem 2' },
   symbols: {
     R: 'gradient bound plus the square root of epsilon',
     C: 'factor of the noise and the step size',
     tau: '$\\tau$ index of the random iterate',
   },
+  claim: `E[|∇f(x_tau)|^2]
+    <= 2*R*(f(x_0) - f*)/(alpha*T) + C*(log(1 + R^2/((1 - beta)*eps))/T - log(beta))`,
+
+  source: 'defossez2022, Theorem 2',
+  provenance: { published: 'defossez2022, Theorem 2' },
+
   proofIdea:
     'Replace the newest squared gradient in the divisor by its conditional expectation, so that the expected step ' +
     'is a descent direction. The error of this replacement and the second-order term are sums of ' +
     '$g^2/(\\varepsilon + v)$. Such a sum grows like a logarithm plus $-T\\log\\beta$.',
+
   mutants: { '2*R*(f(x_0) - f*)/(alpha*T)': 'omits the terms of the noise and the step size' },
+
+  notes:
+    'The method is a system of indexed equations, as in the source. For the same bound on the mean over the iterations, see adaptive/rmsprop-nonconvex.',
 });

@@ -6,10 +6,6 @@ export default theorem({
   summary:
     'For $\\mu$-strongly convex losses on a box and $\\alpha \\ge G_\\infty^2/\\mu$, SC-Adagrad with the ' +
     'damping $b e^{-av}$ has regret $O(\\log T)$',
-  notes:
-    'The correction is ours. It inserts a factor d, and replaces a b by max(a b, 1). The logarithms are ' +
-    'kept apart as in the source, which causes a warning on units.',
-  source: 'mukkamala2017, Corollary 3.1',
 
   assumes: ['online-losses', 'box(Dinf)', 'strongly-convex-losses(mu)', 'coordinate-lipschitz-losses(Ginf)'],
   method: ['v+ = v + ∇l(x)^2', 'x+ = proj(x - alpha*∇l(x)/(v+ + b*exp(-a*v+)))'],
@@ -30,9 +26,23 @@ export default theorem({
     r: 'the product a b, or 1 if that is larger',
   },
   claim: 'regret <= start + alpha/2*(logs - d*(log(b) - a*Ginf^2) + r/(1 + log(r))*decay) when k >= 1',
+
+  source: 'mukkamala2017, Corollary 3.1',
   provenance: {
     derived:
       'Let A be the denominator of a coordinate, which starts at b. It grows by at most g^2 <= alpha mu in a round, so the distances telescope, and the regret is at most start plus alpha/2 times the sum of all g^2/A. Write g^2 as the increase of A plus the decrease of the damping. The first parts sum to at most log(A/b). Since A >= b (1 + log r)/r, the second parts sum to at most r (1 - exp(-a v))/(1 + log r). The term in a Ginf^2 is nonnegative.',
+  },
+
+  proofIdea:
+    'Each squared gradient is the increase of the denominator plus the decrease of the damping. The first part ' +
+    'gives a logarithm in each coordinate. The second part is divided by the smallest possible denominator, which ' +
+    'is $b$ if $ab \\le 1$.',
+
+  mutants: {
+    start: {
+      counterexample: on(quadraticLoss(), { a: 1, b: 0.1, T: 1 }),
+      reason: 'keeps only the term of the initial distance',
+    },
   },
   falseClaims: {
     'regret <= start + alpha/2*(logs - (log(b) - a*Ginf^2) + a*b/(1 + log(a*b))*decay) when k >= 1': {
@@ -59,18 +69,11 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'Each squared gradient is the increase of the denominator plus the decrease of the damping. The first part ' +
-    'gives a logarithm in each coordinate. The second part is divided by the smallest possible denominator, which ' +
-    'is $b$ if $ab \\le 1$.',
-
   examples: on(quadraticLoss(), { a: 0.35, b: 1, T: 1 }),
-  mutants: {
-    start: {
-      counterexample: on(quadraticLoss(), { a: 1, b: 0.1, T: 1 }),
-      reason: 'keeps only the term of the initial distance',
-    },
-  },
+
+  notes:
+    'The correction is ours. It inserts a factor d, and replaces a b by max(a b, 1). The logarithms are ' +
+    'kept apart as in the source, which causes a warning on units.',
 });
 
 /** The loss x^2/2 on [0, 1] from x = 1, shifted by -1/2. */

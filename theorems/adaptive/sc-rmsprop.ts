@@ -8,7 +8,6 @@ export default theorem({
   summary:
     'For $\\mu$-strongly convex losses on a box, $1 - 1/t \\le \\beta_t \\le 1 - c/t$ and $\\alpha \\ge (2 - ' +
     'c)G_\\infty^2/\\mu$, RMSProp without the square root has regret $O(\\log T)$',
-  source: 'mukkamala2017, Theorem 4.2',
 
   assumes: ['online-losses', 'box(Dinf)', 'strongly-convex-losses(mu)', 'coordinate-lipschitz-losses(Ginf)'],
   method: scRmsProp({ beta: 'beta_k' }),
@@ -44,6 +43,8 @@ export default theorem({
       },
     },
   },
+
+  source: 'mukkamala2017, Theorem 4.2',
 
   proofIdea:
     'Strong convexity offsets the growth of the denominator $t v_t + \\delta$, as for SC-Adagrad. Each squared ' +

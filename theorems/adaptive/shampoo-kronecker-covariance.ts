@@ -7,14 +7,10 @@ export default theorem({
   title: 'Shampoo for a Kronecker-factored second moment',
   summary:
     'If the second moment is $H = A \\otimes B$, Shampoo with the exponent $-1/2$ applies a multiple of $H^{-1/2}$',
+
   setting:
     'Let the second moments of a matrix of gradients be the Kronecker product of $A$ and $B$, and $L$ and $R$ the ' +
     'two factors of Shampoo.',
-  notes:
-    'H^p takes a matrix X to A^p X B^p. So the first claim is (L ⊗ R/tr(L))^(-1/2) = H^(-1/2), the preconditioner of ' +
-    'full-matrix AdaGrad. The published fourth roots give a multiple of H^(-1/4).',
-  source: 'morwani2024',
-
   parameters: {
     m: '1..inf',
     n: '1..inf',
@@ -22,7 +18,6 @@ export default theorem({
     Q: '(-inf, inf)^(n x n)',
     X: '(-inf, inf)^(m x n)',
   },
-  testRanges: { m: '1..3', n: '1..2', P: '[-1, 1]^(m x m)', Q: '[-1, 1]^(n x n)', X: '[-1, 1]^(m x n)' },
   where: {
     A: "P*P' + I/10",
     B: "Q*Q' + I/10",
@@ -70,9 +65,18 @@ export default theorem({
       },
     },
   },
+
+  source: 'morwani2024',
+
   proofIdea:
     '$L$ and $R$ are the partial traces of $A \\otimes B$: $L = \\operatorname{tr}(B)A$ and ' +
     '$R = \\operatorname{tr}(A)B$. Both have the trace $\\operatorname{tr}(A)\\operatorname{tr}(B)$, so ' +
     '$L \\otimes R/\\operatorname{tr} L$ is $H$.',
+
   examples: anisotropicFactors,
+  testRanges: { m: '1..3', n: '1..2', P: '[-1, 1]^(m x m)', Q: '[-1, 1]^(n x n)', X: '[-1, 1]^(m x n)' },
+
+  notes:
+    'H^p takes a matrix X to A^p X B^p. So the first claim is (L ⊗ R/tr(L))^(-1/2) = H^(-1/2), the preconditioner of ' +
+    'full-matrix AdaGrad. The published fourth roots give a multiple of H^(-1/4).',
 });

@@ -6,15 +6,10 @@ export default theorem({
   summary:
     'If the gradients have rank at most $r$ and the iterates stay within $D$ of the comparator, Shampoo has regret ' +
     'at most $\\sqrt{2r} D \\operatorname{tr}(L_k^{1/4}) \\operatorname{tr}(R_k^{1/4})$ at the best step size',
+
   setting:
     'Let Shampoo meet convex losses of a matrix with the gradients $G_t$. Its regret against a fixed decision $U$ ' +
     'is at most the left side.',
-  notes:
-    'The left side bounds the regret on convex losses with these gradients. The preconditioners start at 0, which ' +
-    'is the limit of the source’s epsilon I. If no gradient has a spectral norm above 1, the bound is O(sqrt(k)).',
-  source: 'gupta2018, Theorem 7',
-  tier: 'core',
-
   parameters: {
     k: '1..inf',
     m: '1..inf',
@@ -44,17 +39,25 @@ export default theorem({
     eta: 'step size',
   },
   claim: 'sum_{t<=k} <G_t, W_t - U> <= (D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))',
+
+  source: 'gupta2018, Theorem 7',
   provenance: { published: 'gupta2018, proof of Theorem 7' },
+
   proofIdea:
     'Up to the rank, the Kronecker product of the two preconditioners lies above that of full-matrix AdaGrad. So ' +
     'the proof for AdaGrad goes through, and the trace of a Kronecker product is the product of the traces.',
 
-  testRanges: { k: '1..20', m: '1..3', n: '1..3', eta: '[0.1, 10]', G: '[-2, 2]^(k x m x n)', U: '[-2, 2]^(m x n)' },
   tightness: { ratio: 0.8, on: alternatingGradients() },
   mutants: {
     '(D^2/(2*eta) + r*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))/2': 'half the bound',
     'D^2/(2*eta)*tr(L_k^(1/4))*tr(R_k^(1/4))': 'omits the term proportional to the step size',
   },
+  testRanges: { k: '1..20', m: '1..3', n: '1..3', eta: '[0.1, 10]', G: '[-2, 2]^(k x m x n)', U: '[-2, 2]^(m x n)' },
+
+  notes:
+    'The left side bounds the regret on convex losses with these gradients. The preconditioners start at 0, which ' +
+    'is the limit of the source’s epsilon I. If no gradient has a spectral norm above 1, the bound is O(sqrt(k)).',
+  tier: 'core',
 });
 
 /** A single weight whose gradients alternate in sign. */

@@ -10,13 +10,10 @@ export default theorem({
   summary:
     'In a quadratic model with noisy signs, the best step size is proportional to $1/(\\sqrt{b/B} + \\sqrt{B/b})$, ' +
     'so it peaks at the batch size $B = b$',
+
   setting:
     'Let a step follow independent noisy signs of a gradient $g$, on a quadratic with the Hessian $H$. Let their ' +
     'means $m_i$ grow like the square root of the batch size $B$.',
-  notes:
-    'One step -eta s on a quadratic, with independent signs s_i. As in the source, their means are taken to grow like sqrt(B): that is the first order under normal noise. The mean gain eta <g, m> - eta^2 tr(H C)/2 is largest at the left side. Beyond the peak, signs agree enough to push all weights at once.',
-  source: 'li2024',
-
   parameters: {
     n: '1..inf',
     d: '2..inf',
@@ -25,7 +22,6 @@ export default theorem({
     sigma: '(0, inf)^d',
     B: '1..inf',
   },
-  testRanges: { n: '1..3', d: '2..6', A: '[-1, 1]^(n x d)', g: '[-0.2, 0.2]^d', sigma: '[1, 3]^d', B: '1..100' },
   where: {
     H: "A'*A",
     r: 'g/sigma',
@@ -50,18 +46,25 @@ export default theorem({
     peak: '$\\eta_{\\max}$ best rate there',
   },
   claim: '<g, m>/tr(H*C) = 2*peak/(sqrt(b/B) + sqrt(B/b))',
+
+  source: 'li2024',
   provenance: { published: 'li2024' },
-  falseClaims: { '<g, m>/tr(H*C) >= peak when B >= b': 'folklore: larger batches bear larger rates' },
+
   proofIdea:
     'The best step is the mean slope over the mean curvature of the signs. The slope grows like $\\sqrt{B}$. The ' +
     'diagonal of the Hessian counts fully at every batch size, the rest in proportion to $B$, and at the peak they ' +
     'are equal.',
 
-  examples: [rankOneHessian(4), rankOneHessian(100)],
   mutants: {
     '2*peak*sqrt(B/b)': {
       counterexample: rankOneHessian(100),
       reason: 'claims the square-root scaling rule for every batch size',
     },
   },
+  falseClaims: { '<g, m>/tr(H*C) >= peak when B >= b': 'folklore: larger batches bear larger rates' },
+  examples: [rankOneHessian(4), rankOneHessian(100)],
+  testRanges: { n: '1..3', d: '2..6', A: '[-1, 1]^(n x d)', g: '[-0.2, 0.2]^d', sigma: '[1, 3]^d', B: '1..100' },
+
+  notes:
+    'One step -eta s on a quadratic, with independent signs s_i. As in the source, their means are taken to grow like sqrt(B): that is the first order under normal noise. The mean gain eta <g, m> - eta^2 tr(H C)/2 is largest at the left side. Beyond the peak, signs agree enough to push all weights at once.',
 });

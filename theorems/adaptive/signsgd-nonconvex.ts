@@ -10,28 +10,24 @@ export default theorem({
   summary:
     'With bounded variance, $\\eta \\propto 1/\\sqrt{T}$ and batches of size $T$, signSGD has a mean $\\ell_1$ ' +
     'gradient norm of $O(1/\\sqrt{T})$ in expectation',
-  notes:
-    'Each step follows the signs of a mean of b gradients. Published with a curvature and a variance for each coordinate; ' +
-    'here their largest and their sum. With eta of order 1/sqrt(T) and batches of T, ' +
-    'the bound after T steps is of order 1/sqrt(T).',
-  source: 'bernstein2018, Theorem 1',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: signSgd,
   parameters: { c: '(0, inf)', b: '1..inf', eta: 'c*sqrt(Delta/L)' },
-  testRanges: { T: '1..16', c: '[0.01, 10]', b: '{1, 4}' },
-
+  when: 'Delta > 0',
   symbols: {
     c: 'normalized step size',
     b: 'size of the batch',
     eta: 'step size [X]',
   },
-  when: 'Delta > 0',
   claim: 'E[mean_{j<k} |∇f(x_j)|_1] <= Delta/(eta*k) + eta*d*L/2 + 2*sqrt(d*sigma2/b) when k >= 1',
+
+  source: 'bernstein2018, Theorem 1',
   provenance: {
     derived:
       'Let e be the error of the mini-batch gradient. Coordinate by coordinate, <∇f, sign(∇f + e)> >= |∇f|_1 - 2 |e|_1, and E|e|_1 <= sqrt(d sigma2/b) by the Cauchy-Schwarz inequality. A step has a squared norm of at most eta^2 d. Sum the descent lemma over k steps, and divide by eta k.',
   },
+
   proofIdea:
     'A step gains $\\eta\\|\\nabla f\\|_1$, less the curvature, less twice the entries whose sign is wrong. By ' +
     'Markov’s inequality an entry times the probability of a wrong sign is at most the noise in it. Add up over the ' +
@@ -58,4 +54,10 @@ export default theorem({
       reason: 'with skewed noise, most stochastic gradients have the wrong sign',
     },
   },
+  testRanges: { T: '1..16', c: '[0.01, 10]', b: '{1, 4}' },
+
+  notes:
+    'Each step follows the signs of a mean of b gradients. Published with a curvature and a variance for each coordinate; ' +
+    'here their largest and their sum. With eta of order 1/sqrt(T) and batches of T, ' +
+    'the bound after T steps is of order 1/sqrt(T).',
 });

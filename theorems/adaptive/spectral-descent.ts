@@ -14,23 +14,20 @@ export default theorem({
   summary:
     'Steps of length $\\eta$ along the steepest direction of any norm give a mean dual gradient norm of at most ' +
     '$\\frac{\\Delta}{\\eta k} + \\frac{\\eta C}{2}$',
-  notes:
-    'steepest(v) is the unit vector of a norm that points most against v, and |.|_* the dual norm. In the spectral norm they are ' +
-    'minus the polar factor and the sum of the singular values; ' +
-    'the max norm gives sign descent, the Euclidean one normalized gradient descent.',
-  source: 'bernstein2024',
 
   assumes: ['curvature(C)', 'bounded-below'],
   method: 'x+ = x + eta*steepest(∇f(x))',
   parameters: { c: '(0, inf)', eta: 'c*sqrt(Delta/C)' },
-  testRanges: { T: '1..30', c: '[0.01, 10]' },
-  symbols: { c: 'length of a step, in units of one that suits the function', eta: 'length of a step in the norm [X]' },
   when: 'Delta > 0',
+  symbols: { c: 'length of a step, in units of one that suits the function', eta: 'length of a step in the norm [X]' },
   claim: 'mean_{j<k} |∇f(x_j)|_* <= Delta/(eta*k) + eta*C/2 when k >= 1',
+
+  source: 'bernstein2024',
   provenance: {
     derived:
       'As <v, steepest(v)> = -|v|_*, the curvature bound gives f(x+) <= f(x) - eta |∇f(x)|_* + C eta^2/2. Sum over k steps, and divide by eta k.',
   },
+
   proofIdea:
     'The step is the one of length $\\eta$ with the steepest slope, which is the dual norm of the gradient. ' +
     'Curvature takes back at most $C\\eta^2/2$. Add up over the steps.',
@@ -50,4 +47,10 @@ export default theorem({
       reason: 'uses the Euclidean smoothness constant, which is too small for this norm',
     },
   },
+  testRanges: { T: '1..30', c: '[0.01, 10]' },
+
+  notes:
+    'steepest(v) is the unit vector of a norm that points most against v, and |.|_* the dual norm. In the spectral norm they are ' +
+    'minus the polar factor and the sum of the singular values; ' +
+    'the max norm gives sign descent, the Euclidean one normalized gradient descent.',
 });

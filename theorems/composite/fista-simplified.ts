@@ -15,7 +15,6 @@ export default theorem({
   summary:
     'The gap is at most $\\frac{2 L D^2}{(k + 1)^2}$, and the numerically observed worst case is $\\frac{2 L ' +
     'D^2}{k^2 + 5k + 2}$',
-  source: ['beck2009', 'taylor2017composite, Table 1'],
 
   assumes: ['convex', 'smooth(L)', 'composite'],
   // Step k makes x_{k+1}, after which the momentum is (k + 1 - 1)/(k + 1 + 2).
@@ -52,11 +51,15 @@ export default theorem({
       mutants: { 'L*D^2 / (k + 1)^2': 'half the classic constant' },
     },
   },
+
+  source: ['beck2009', 'taylor2017composite, Table 1'],
+
   proofIdea:
     'A proximal step obeys the inequality of a gradient step, with the gradient mapping for the gradient. So ' +
     'Nesterov’s potential, a weight of the order $k^2$ times the gap plus the squared distance of an extrapolated ' +
     'point, never grows: that gives $2LD^2/(k + 1)^2$. The sharper denominator is attained by a linear function ' +
     'with a constraint. That nothing is worse is computed, by a semidefinite program for each $k$.',
+
   without: {
     smooth: { counterexample: underestimatedSmoothness, reason: 'the curvature is five times the assumed L' },
     momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'without momentum the rate is only O(1/k)' },

@@ -7,8 +7,6 @@ export default theorem({
   summary:
     'For an $L$-smooth convex $f$ and a closed convex $h$, FISTA with step size $1/L$ has a gap of at most ' +
     '$\\frac{2 L D^2}{(k + 1)^2}$',
-  source: 'beck2009, Theorem 4.4',
-  tier: 'core',
 
   assumes: ['convex', 'smooth(L)', 'composite'],
   method: fista,
@@ -17,11 +15,6 @@ export default theorem({
     classic: {
       claim: 'gap <= 2*L*D^2 / (k + 1)^2 when k >= 1',
       provenance: { published: 'beck2009, Theorem 4.4' },
-      tightness: { ratio: 0.8, on: worstCaseLinear(40) },
-      mutants: {
-        'L*D^2 / (k + 1)^2': 'half the constant',
-        '2*L*D^2 / (k + 4)^2': 'claims the bound of iteration k + 3',
-      },
       proof: {
         from: 1,
         state: ['tk >= (k + 1)/2', 't = (1 + sqrt(1 + 4*tk^2))/2'],
@@ -36,15 +29,15 @@ export default theorem({
         },
         conclusion: { scale: '(k + 1)^2/2', 'optimality(x)': '2*tk^2 - (k + 1)^2/2' },
       },
+      tightness: { ratio: 0.8, on: worstCaseLinear(40) },
+      mutants: {
+        'L*D^2 / (k + 1)^2': 'half the constant',
+        '2*L*D^2 / (k + 4)^2': 'claims the bound of iteration k + 3',
+      },
     },
     sharper: {
-      claim: 'gap <= L*D^2 / (2*tk^2) when k >= 1',
       summary: 'in terms of the momentum sequence t_k >= (k + 1)/2',
-      tightness: [
-        { ratio: 0.7, on: worstCaseLinear(3) },
-        { ratio: 0.8, on: worstCaseLinear(10) },
-        { ratio: 0.95, on: worstCaseLinear(40) },
-      ],
+      claim: 'gap <= L*D^2 / (2*tk^2) when k >= 1',
       proof: {
         from: 1,
         state: ['tk >= (k + 1)/2', 't = (1 + sqrt(1 + 4*tk^2))/2'],
@@ -59,8 +52,15 @@ export default theorem({
         },
         conclusion: { scale: '2*tk^2' },
       },
+      tightness: [
+        { ratio: 0.7, on: worstCaseLinear(3) },
+        { ratio: 0.8, on: worstCaseLinear(10) },
+        { ratio: 0.95, on: worstCaseLinear(40) },
+      ],
     },
   },
+
+  source: 'beck2009, Theorem 4.4',
 
   without: {
     smooth: { counterexample: underestimatedSmoothness(), reason: 'the curvature is five times the assumed L' },
@@ -70,6 +70,8 @@ export default theorem({
     },
     momentum: { method: fistaWithMomentum({ beta: '0' }), reason: 'without momentum the rate is only O(1/k)' },
   },
+
+  tier: 'core',
 });
 
 /**

@@ -10,16 +10,11 @@ export default theorem({
   summary:
     'On one family of smooth strongly convex functions over the simplex with $n$ vertices, the gap is at most $(1 ' +
     '- \\frac{\\mu}{2 n L})^{k/2}\\Delta$, a special case of the source’s theorem',
+
   setting:
     'Let Frank-Wolfe with away steps run on a loss with curvatures between $\\mu > 0$ and $L$, over the simplex of ' +
     '$n$ vertices and from one of them. Let each step minimize the quadratic of curvature $L$, as far as the ' +
     'simplex allows.',
-  notes:
-    'For smooth losses, with the step that minimizes the parabola of curvature L. On any polytope the paper has the ' +
-    'factor 1 - mu w^2/(4 L M^2) in at least half of the steps, for the pyramidal width w and the diameter M. The ' +
-    'simplex of n corners has w^2 >= 4/n and M^2 = 2.',
-  source: 'lacoste2015, Theorem 1',
-
   parameters: {
     n: '2..inf',
     m: '2..inf',
@@ -29,8 +24,6 @@ export default theorem({
     b: '[0, inf)',
     k: '0..inf',
   },
-  testRanges: { n: '2..8', m: '2..8', w: '[0.1, 1]^n', p: '[0, 2]^n', A: '[-1, 1]^(n x n)', b: '[0, 5]', k: '0..100' },
-  when: 'm <= n',
   where: {
     z_i: 'w_i/(sum_{j<=m} w_j) if i <= m else 0',
     'f(x)': '|x - z|^2/2 + |A*(x - z)|^2/2 + b*sum_{i<=n} log(cosh(2*(x_i - z_i))) + sum_{i<=n} (i > m)*p_i*x_i',
@@ -46,6 +39,7 @@ export default theorem({
     c_t: 'x_{t,v_t}/(1 - x_{t,v_t}) if a_t = 1 else 1',
     'x_{t+1}': 'x_t + min(c_t, -<g_t, d_t>/(L*|d_t|^2))*d_t',
   },
+  when: 'm <= n',
   symbols: {
     n: 'corners of the simplex',
     e: 'the corners',
@@ -68,13 +62,15 @@ export default theorem({
     c: 'longest step along it',
   },
   claim: 'f(x_k) <= (1 - mu/(2*n*L))^(k/2)*f(x_0)',
+
+  source: 'lacoste2015, Theorem 1',
   provenance: { published: 'lacoste2015, Theorem 1' },
+
   proofIdea:
     'The steps towards the best vertex and away from the worst together have a slope of at least the width of the ' +
     'simplex times that towards the solution. So a full step gains a fixed fraction of the gap. Steps that are cut ' +
     'short drop a vertex, and at most half can be such.',
 
-  examples: minimizerOnFace(3, 2, 100),
   mutants: {
     '(1/4)^k*f(x_0)': {
       counterexample: minimizerOnFace(8, 8, 5),
@@ -88,4 +84,11 @@ export default theorem({
       reason: 'without away steps, Frank-Wolfe zigzags toward a minimizer on the boundary',
     },
   },
+  examples: minimizerOnFace(3, 2, 100),
+  testRanges: { n: '2..8', m: '2..8', w: '[0.1, 1]^n', p: '[0, 2]^n', A: '[-1, 1]^(n x n)', b: '[0, 5]', k: '0..100' },
+
+  notes:
+    'For smooth losses, with the step that minimizes the parabola of curvature L. On any polytope the paper has the ' +
+    'factor 1 - mu w^2/(4 L M^2) in at least half of the steps, for the pyramidal width w and the diameter M. The ' +
+    'simplex of n corners has w^2 >= 4/n and M^2 = 2.',
 });

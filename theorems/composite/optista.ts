@@ -18,10 +18,6 @@ export default theorem({
   summary:
     'For a smooth convex $f$ and a closed convex $h$, OptISTA with the horizon $T$ has a gap of at most $\\frac{L ' +
     'D^2}{2(\\theta_T^2 - 1)}$, about half of the bound of FISTA',
-  notes:
-    'The number of steps has to be planned. The source proves the lower bound, for as many gradients and proximal ' +
-    'steps in high dimensions; here the bound of OptISTA is checked.',
-  source: 'jang2023',
 
   assumes: ['convex', 'smooth(L)', 'composite'],
   // q is theta_T, which every step needs.
@@ -36,11 +32,13 @@ export default theorem({
     'z+ = y + (x+ - x)/gamma',
     'y+ = z+ + (t - 1)/t+*(z+ - z) + t/t+*(z+ - y)',
   ],
-  testRanges: { T: '1..8' },
   where: { theta: '(1 + sqrt(1 + 8*tk^2))/2' },
   symbols: { theta: '$\\theta_N$ weight of the last step, from the momentum weights t of FISTA' },
   claim: 'gap <= L*D^2/(2*(theta^2 - 1)) when k == T',
+
+  source: 'jang2023',
   provenance: { published: 'jang2023' },
+
   proofIdea:
     'The steps were found by minimizing the exact worst case over all methods. The proof adds up inequalities of ' +
     'convexity and smoothness with the weights of that solution.',
@@ -54,4 +52,9 @@ export default theorem({
       reason: 'FISTA has a larger worst case',
     },
   },
+  testRanges: { T: '1..8' },
+
+  notes:
+    'The number of steps has to be planned. The source proves the lower bound, for as many gradients and proximal ' +
+    'steps in high dimensions; here the bound of OptISTA is checked.',
 });

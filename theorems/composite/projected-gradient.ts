@@ -5,11 +5,6 @@ export default theorem({
   title: 'Projected gradient descent: O(1/k) and linear rates',
   summary:
     'For an $L$-smooth convex function on a closed convex set, step size $1/L$ gives $f(x_k) - f^* \\le \\frac{L D^2}{2k}$, and a linear rate under strong convexity',
-  notes:
-    'This is the proximal gradient method for the indicator function of the set. The tight bound, half of the first ' +
-    'claim, is in composite/proximal-gradient-convex.',
-  source: ['beck2009, Theorem 3.1', 'taylor2018, Theorem 3.1'],
-  tier: 'core',
 
   assumes: ['convex', 'smooth(L)', 'constrained'],
   method: 'x+ = proj(x - ∇f(x)/L)',
@@ -32,8 +27,8 @@ export default theorem({
       mutants: { 'L*D^2/(4*k + 2)': 'claims the tight bound of the unconstrained case' },
     },
     stronglyConvex: {
-      claim: 'dist <= (1 - mu/L)^k*D',
       assumes: ['strongly-convex(mu)'],
+      claim: 'dist <= (1 - mu/L)^k*D',
       provenance: { published: 'taylor2018, Theorem 3.1' },
       proof: {
         assuming: ['mu < L'],
@@ -49,12 +44,20 @@ export default theorem({
       mutants: { '(1 - mu/L)^(2*k)*D': 'uses the contraction factor of the squared distance' },
     },
   },
+
+  source: ['beck2009, Theorem 3.1', 'taylor2018, Theorem 3.1'],
+
   proofIdea:
     'A step minimizes the quadratic upper bound of $f$ over the set. With convexity, the new gap is at most $L/2$ ' +
     'times the decrease of the squared distance to $x^\\star$. These decreases telescope, and the gap never grows.',
 
-  testRanges: { T: '1..20' },
   examples: on(linearOnHalfLine({ slope: 0.5, L: 1, start: 1 }), { T: 10 }),
+  testRanges: { T: '1..20' },
+
+  notes:
+    'This is the proximal gradient method for the indicator function of the set. The tight bound, half of the first ' +
+    'claim, is in composite/proximal-gradient-convex.',
+  tier: 'core',
 });
 
 /** A linear function on which T steps cover half of the distance to the constraint. */

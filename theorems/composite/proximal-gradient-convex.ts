@@ -7,16 +7,13 @@ export default theorem({
   summary:
     'For an $L$-smooth convex $f$ and a closed convex $h$, step size $1/L$ gives a gap of at most $\\frac{L ' +
     'D^2}{4k}$',
-  notes:
-    'This tight bound is half of the classical bound L D^2/(2k) of Beck and Teboulle. Without h, the tight bound ' +
-    'is L D^2/(4k + 2).',
-  source: ['teboulle2023', 'beck2009, Theorem 3.1', 'taylor2017composite'],
-  tier: 'core',
 
   assumes: ['convex', 'smooth(L)', 'composite'],
   method: proximalGradient,
   parameters: { eta: '1/L' },
   claim: 'gap <= L*D^2 / (4*k) when k >= 1',
+
+  source: ['teboulle2023', 'beck2009, Theorem 3.1', 'taylor2017composite'],
   provenance: { published: 'teboulle2023' },
 
   // s is the subgradient of the regularizer that the last proximal step produced.
@@ -35,6 +32,7 @@ export default theorem({
     },
     conclusion: { scale: '4*k', 'interpolation(x, x*)': '2*k', 'convex@h(x, x*)': '2*k' },
   },
+
   // A linear function on which T iterations cover half of the distance to the constraint.
   tightness: { ratio: 1, on: ({ T }) => linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }) },
   mutants: {
@@ -54,4 +52,9 @@ export default theorem({
       reason: 'the curvature is four times the assumed L, so the step overshoots',
     },
   },
+
+  notes:
+    'This tight bound is half of the classical bound L D^2/(2k) of Beck and Teboulle. Without h, the tight bound ' +
+    'is L D^2/(4k + 2).',
+  tier: 'core',
 });

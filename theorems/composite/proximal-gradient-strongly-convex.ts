@@ -21,13 +21,15 @@ export default theorem({
   summary:
     'For a smooth strongly convex $f$ and a closed convex $h$, each step contracts the distance to the minimizer ' +
     'by $\\max(|1 - \\eta\\mu|, |1 - \\eta L|)$',
-  source: 'taylor2018, Theorem 3.1',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'composite'],
   method: proximalGradient,
   parameters: { h: '(0, 2]', eta: 'h/L' },
   claim: 'dist <= max(abs(1 - eta*mu), abs(1 - eta*L))^k * D',
+
+  source: 'taylor2018, Theorem 3.1',
   provenance: { published: 'taylor2018, Theorem 3.1' },
+
   proof: {
     assuming: ['mu < L'],
     cases: [

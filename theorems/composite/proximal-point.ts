@@ -6,17 +6,15 @@ export default theorem({
   title: 'Proximal point method: tight O(1/k) rate',
   summary:
     'On a closed convex function, proximal steps of any size $\\eta$ give $f(x_k) - f^* \\le \\frac{D^2}{4\\eta k}$',
-  notes: 'This tight bound is half of the classical bound of Güler.',
-  source: ['taylor2017composite, Theorem 4.1', 'guler1991'],
-  tier: 'core',
 
   assumes: ['convex', 'minimizer'],
   method: proximalPoint,
   where: ['eta > 0'],
   claim: 'gap <= D^2 / (4*eta*k) when k >= 1',
+
+  source: ['taylor2017composite, Theorem 4.1', 'guler1991'],
   provenance: { published: 'taylor2017composite, Theorem 4.1' },
 
-  testRanges: { eta: '[1e-4, 1e4]' },
   proof: {
     from: 1,
     history: 1,
@@ -24,6 +22,7 @@ export default theorem({
     step: { 'convex(x, x*)': '2*eta', 'convex(x, x+)': '2*eta*k^2', 'convex(x+, x)': '2*eta*k*(k + 1)' },
     conclusion: { scale: '4*eta*k', 'convex(x, x*)': '2*eta*(k + 1)' },
   },
+
   // On |x|, these step sizes cover half of the distance to the minimizer in T iterations.
   tightness: {
     ratio: 1,
@@ -42,4 +41,8 @@ export default theorem({
       reason: 'on a plateau the proximal step does not move',
     },
   },
+  testRanges: { eta: '[1e-4, 1e4]' },
+
+  notes: 'This tight bound is half of the classical bound of Güler.',
+  tier: 'core',
 });

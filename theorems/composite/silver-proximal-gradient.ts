@@ -11,14 +11,10 @@ const worstCaseLinear = (T: number) =>
 export default theorem({
   title: 'Proximal gradient method with silver step sizes',
   summary: 'After $k = 2^m - 1$ silver steps on a convex composite problem, the gap is $O(L D^2/k^{1.27})$',
-  notes:
-    'At the ends of whole patterns, k = 2^m - 1. S - 1 is the sum of the steps: with steps 1/L the same form is L D^2/(4 k).',
-  source: 'bok2024silver, Theorem 1.1',
 
   assumes: ['convex', 'smooth(L)', 'composite'],
   method: proximalGradient({ eta: `${silver}/L` }),
   parameters: { T: '1..inf' },
-  testRanges: { T: '1..31' },
   where: { end, S: '(1 + sqrt(2))^log2(k + 1)' },
   symbols: { S: 'sum of the steps and one, in units of 1/L', end: 'a whole pattern of steps has been made' },
   claims: {
@@ -29,15 +25,19 @@ export default theorem({
       mutants: { 'L*D^2/(4*S - 2)': 'claims the tight bound of gradient descent, which has no proximal term' },
     },
     exact: {
+      summary: 'what a straight slope down to a constraint leaves',
       claim: 'gap <= L*D^2/(4*(S - 1)) when end and k <= 31',
       provenance: { conjectured: 'k = 15 and 31; before them it is the exact worst case' },
-      summary: 'what a straight slope down to a constraint leaves',
       tightness: { ratio: 1, on: [1, 3, 7, 15].map(worstCaseLinear) },
     },
   },
+
+  source: 'bok2024silver, Theorem 1.1',
+
   proofIdea:
     'A pattern is two copies of the shorter one around one long step. The proof glues the two shorter proofs ' +
     'together, and the sum of the steps grows by a factor near $1 + \\sqrt{2}$ where their number doubles.',
+
   without: {
     convex: {
       counterexample: on(wavyBowl({ weight: 1, start: 3 }), { T: 31 }),
@@ -49,4 +49,8 @@ export default theorem({
       reason: 'the constant step size 1/L gives only the rate O(1/k)',
     },
   },
+  testRanges: { T: '1..31' },
+
+  notes:
+    'At the ends of whole patterns, k = 2^m - 1. S - 1 is the sum of the steps: with steps 1/L the same form is L D^2/(4 k).',
 });

@@ -7,9 +7,6 @@ export default theorem({
   summary:
     'On a convex $G$-Lipschitz function, step size $\\frac{D}{G\\sqrt{T}}$ gives a gap of at most $\\frac{D ' +
     'G}{\\sqrt{T}}$ at the best and at the average iterate',
-  notes: 'The best iterate and the average are taken over x_0, ..., x_{k-1}.',
-  source: ['shor1985', 'nesterov2018, Section 3.2.3, for normalized steps', 'drori2016, Appendix A'],
-  tier: 'core',
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: gradientDescent,
@@ -51,8 +48,8 @@ export default theorem({
       mutants: { 'eta*G^2/2': 'omits the term of the initial distance' },
     },
     tuned: {
-      claim: 'bestGap <= G*D/sqrt(T) * (scale + 1/scale)/2 when k == T',
       summary: 'a step size that is off by a factor of 2 increases the bound by 25%',
+      claim: 'bestGap <= G*D/sqrt(T) * (scale + 1/scale)/2 when k == T',
       proof: {
         invariant: '|x - x*|^2 + 2*eta*k*bestGap <= D^2 + k*eta^2*G^2',
         step: {
@@ -83,8 +80,8 @@ export default theorem({
     },
   },
 
-  testRanges: { scale: '[0.1, 10]' },
-  examples: on(absoluteValue(), { scale: 1, T: 40 }),
+  source: ['shor1985', 'nesterov2018, Section 3.2.3, for normalized steps', 'drori2016, Appendix A'],
+
   without: {
     lipschitz: {
       counterexample: on(absoluteValue(), { scale: 7, T: 49, G: 0.5 }),
@@ -95,6 +92,11 @@ export default theorem({
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
+  examples: on(absoluteValue(), { scale: 1, T: 40 }),
+  testRanges: { scale: '[0.1, 10]' },
+
+  notes: 'The best iterate and the average are taken over x_0, ..., x_{k-1}.',
+  tier: 'core',
 });
 
 /** Nemirovski's worst-case function in dimension T: none of the first T iterates improves on the initial point. */

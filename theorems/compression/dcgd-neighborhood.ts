@@ -30,8 +30,6 @@ export default theorem({
   summary:
     'With unbiased compression of variance $\\omega$, the expected squared distance converges like $(1 - ' +
     '\\eta\\mu)^k$ to $\\frac{2\\eta\\omega\\sigma_*^2}{\\mu n}$',
-  notes: 'At the minimizer the local gradients cancel, but their compression errors do not. DIANA removes this floor.',
-  source: ['khirirat2018', 'gorbunov2020'],
 
   assumes: [
     'finite-sum(n)',
@@ -44,10 +42,12 @@ export default theorem({
   ],
   method: compressedGradientDescent,
   parameters: { h: '(0, 1]', eta: 'h/(L*(1 + 2*omega/n))' },
-  testRanges: { T: '1..20' },
-  symbols: { omega: '$\\omega$ relative variance of the compressor' },
   where: { start: '(1 - eta*mu)^k*D^2', floor: '2*eta*omega*sigma2/(mu*n)' },
+  symbols: { omega: '$\\omega$ relative variance of the compressor' },
   claim: 'E[distSquared] <= start + floor',
+
+  source: ['khirirat2018', 'gorbunov2020'],
+
   proof: {
     assuming: ['mu < L'],
     invariant: '|x - x*|^2 - floor <= (1 - eta*mu)^k*D^2',
@@ -76,4 +76,7 @@ export default theorem({
       reason: 'top-1 compression is biased, so the messages do not cancel at the minimizer',
     },
   },
+  testRanges: { T: '1..20' },
+
+  notes: 'At the minimizer the local gradients cancel, but their compression errors do not. DIANA removes this floor.',
 });

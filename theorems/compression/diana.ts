@@ -8,12 +8,6 @@ export default theorem({
     'With unbiased compression of variance $\\omega$, $\\alpha \\le \\frac{1}{1 + \\omega}$ and $\\eta \\le ' +
     '\\frac{1}{L(1 + 6\\omega/n)}$, DIANA converges to the exact minimizer like $\\max(1 - \\eta\\mu, 1 - ' +
     '\\alpha/2)^k$',
-  notes:
-    'Worker i compresses the difference between its gradient and a shift v_i, which starts at 0 and converges ' +
-    'to ∇f_i(x*). The shift error is mean_i |v_i - ∇f_i(x*)|^2. The iteration complexity is O((omega + (1 + ' +
-    'omega/n) L/mu) log(1/eps)).',
-  source: ['mishchenko2019', 'gorbunov2020'],
-  tier: 'core',
 
   assumes: [
     'finite-sum(n)',
@@ -36,13 +30,14 @@ export default theorem({
     weight: '$w$ weight of the shift error [X^4/F^2]',
   },
   claim: 'E[distSquared + weight*shiftError] <= max(1 - eta*mu, 1 - alpha/2)^k*start',
+
+  source: ['mishchenko2019', 'gorbunov2020'],
   provenance: { published: 'gorbunov2020' },
+
   proofIdea:
     'The compression error is proportional to the distance of the shifts from the gradients, so it vanishes at the ' +
     'optimum. A step contracts the distance to $x^*$ and adds a multiple of the error of the shifts. That error ' +
     'contracts too, and grows only with the gap. A weighted sum of the two contracts.',
-
-  testRanges: { T: '1..20' },
   proof: {
     assuming: ['mu < L'],
     invariant: '|x - x*|^2 + weight*shiftError <= max(1 - eta*mu, 1 - alpha/2)^k*start',
@@ -54,6 +49,7 @@ export default theorem({
       'square(v_i - ∇f_i(x*))': 'weight*(max(1 - eta*mu, 1 - alpha/2) - (1 - alpha/2))',
     },
   },
+
   tightness: { ratio: 0.9, on: twoWorkers(1) },
   mutants: {
     'max(1 - eta*mu, 1 - alpha/2)^(2*k)*start': 'squares the contraction factor',
@@ -70,6 +66,13 @@ export default theorem({
       reason: 'alpha is 2.2 times its limit, so the shifts overshoot',
     },
   },
+  testRanges: { T: '1..20' },
+
+  notes:
+    'Worker i compresses the difference between its gradient and a shift v_i, which starts at 0 and converges ' +
+    'to ∇f_i(x*). The shift error is mean_i |v_i - ∇f_i(x*)|^2. The iteration complexity is O((omega + (1 + ' +
+    'omega/n) L/mu) log(1/eps)).',
+  tier: 'core',
 });
 
 function twoWorkers(T: number) {

@@ -11,16 +11,16 @@ export default theorem({
   summary:
     'With $\\mathbb{E}\\|g\\|^2 \\le G^2$ and $r = \\sqrt{1 - \\delta}$, the accumulated compression error ' +
     'satisfies $\\mathbb{E}\\|e_k\\|^2 \\le (\\frac{\\eta Gr}{1 - r})^2$',
-  notes: 'For every k this is at most the bound 4 (1 - delta) (eta G/delta)^2 of the source.',
-  source: 'karimireddy2019',
 
   assumes: ['lipschitz', 'bounded-second-moment(G)', 'contraction(delta)'],
   method: errorFeedback,
   parameters: { eta: '(0, inf)' },
-  testRanges: { eta: '(0, 100]' },
-  symbols: { eta: 'step size [1]', G: 'bound on the gradients [X]', r: 'share that a message loses' },
   where: { r: 'sqrt(1 - delta)' },
+  symbols: { eta: 'step size [1]', G: 'bound on the gradients [X]', r: 'share that a message loses' },
   claim: 'E[memory^2] <= (eta*G*r*(1 - r^k)/(1 - r))^2 when k >= 1',
+
+  source: 'karimireddy2019',
+
   proofIdea:
     'The new memory is what compression loses of the old one plus a step. In the root mean square that is at most ' +
     '$r(\\|e\\| + \\eta G)$, a geometric series.',
@@ -59,4 +59,7 @@ export default theorem({
       reason: 'top-1 compression in four dimensions has delta = 1/4, not the assumed 3/4',
     },
   },
+  testRanges: { eta: '(0, 100]' },
+
+  notes: 'For every k this is at most the bound 4 (1 - delta) (eta G/delta)^2 of the source.',
 });

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'With a $\\delta$-contractive compressor and $\\mathbb{E}\\|g\\|^2 \\le G^2$, the mean squared gradient is at ' +
     'most $\\frac{2\\Delta}{\\eta k} + \\eta LG^2 + \\frac{4\\eta^2L^2G^2(1 - \\delta)}{\\delta^2}$',
-  notes:
-    'The compression error e is stored and added to the next message. A step size of order 1/sqrt(T) gives ' +
-    'the rate of SGD, and the compressor enters only a term O(1/T).',
-  source: 'karimireddy2019',
-  tier: 'core',
 
   assumes: ['smooth(L)', 'lipschitz', 'bounded-below', 'unbiased', 'bounded-second-moment(G)', 'contraction(delta)'],
   method: errorFeedback,
@@ -51,8 +46,8 @@ export default theorem({
       mutants: { 'Delta/(2*eta*k) + eta*L*G^2/4 + 4*(eta*L*G)^2*(1 - delta)/delta^2': 'a quarter of the terms of SGD' },
     },
     sharp: {
-      claim: 'E[meanGradSquared] <= (late/2 + sqrt(plain + late^2/4))^2 when k >= 1',
       summary: 'a sharper bound, which implies the first',
+      claim: 'E[meanGradSquared] <= (late/2 + sqrt(plain + late^2/4))^2 when k >= 1',
       provenance: { derived: 'docs/explanation/derivations.md#error-feedback' },
       tightness: [
         { ratio: 1, on: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1 }) },
@@ -74,18 +69,26 @@ export default theorem({
       },
     },
   },
+
+  source: 'karimireddy2019',
+
   proofIdea:
     'The point $x - e$ takes plain steps of SGD, and the memory $e$ is at most ' +
     '$\\eta Gr/(1 - r) \\le 2\\eta G\\sqrt{1 - \\delta}/\\delta$ in the root mean square. The descent lemma there ' +
     'loses $L\\|e\\|\\|\\nabla f(x)\\|$. Half of the squared gradient pays for that, up to $L^2\\|e\\|^2/2$.',
 
-  testRanges: { T: '1..40', eta: '[0.01/L, 2/L]' },
   without: {
     'bounded-second-moment': {
       counterexample: on(noiselessHuber(), identity({}), { eta: '1/L', T: 1, G: 0.5 }),
       reason: 'the gradient norm is twice the assumed G',
     },
   },
+  testRanges: { T: '1..40', eta: '[0.01/L, 2/L]' },
+
+  notes:
+    'The compression error e is stored and added to the next message. A step size of order 1/sqrt(T) gives ' +
+    'the rate of SGD, and the compressor enters only a term O(1/T).',
+  tier: 'core',
 });
 
 /** A quadratic, started where the gradient norm equals its bound. */

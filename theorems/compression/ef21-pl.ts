@@ -9,20 +9,18 @@ export default theorem({
   title: 'EF21 under the PL condition',
   summary:
     'Under the PL condition, the gap of EF21 plus a multiple of its estimation error decreases like $(1 - \\eta\\mu)^k$',
-  notes:
-    'Worker i sends compressed corrections of an estimate v_i of its gradient. The error of the estimates is mean_i ' +
-    '|v_i - ∇f_i(x)|^2; they start at zero.',
-  source: 'richtarik2021',
 
   assumes: ['finite-sum(n)', 'smooth(L)', 'mean-squared-smooth(Lt)', 'pl(mu)', 'minimizer', 'contraction(delta)'],
   method: zeroStartEf21,
   parameters: { h: '(0, 1]', eta: 'h*min(1/(L + Lt*sqrt(2)*r/(1 - r)), (1 - r)/(2*mu))' },
-  when: 'mu <= L',
-  testRanges: { T: '1..30' },
   where: { r: 'sqrt(1 - delta)', weight: 'eta/(1 - r)', start: 'Delta + weight*estimateError0' },
+  when: 'mu <= L',
   symbols: { weight: '$w$ of the error of the estimates [X^2/F]', start: 'the potential at the start [F]' },
   claim: 'E[gap + weight*estimateError] <= (1 - eta*mu)^k*start',
+
+  source: 'richtarik2021',
   provenance: { published: 'richtarik2021' },
+
   proofIdea:
     'The descent lemma gains the squared gradient and a multiple of the squared step, and loses the error of the ' +
     'estimates. Compression contracts that error, and a step adds to it a multiple of the squared step. By the PL ' +
@@ -57,4 +55,9 @@ export default theorem({
       reason: 'the assumed mu is ten times the true one',
     },
   },
+  testRanges: { T: '1..30' },
+
+  notes:
+    'Worker i sends compressed corrections of an estimate v_i of its gradient. The error of the estimates is mean_i ' +
+    '|v_i - ∇f_i(x)|^2; they start at zero.',
 });

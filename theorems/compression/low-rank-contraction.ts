@@ -8,14 +8,10 @@ export default theorem({
   summary:
     'The best rank-$r$ approximation of an $m \\times n$ matrix has a squared error of at most $(1 - ' +
     '\\frac{r}{\\min(m, n)})\\|G\\|_F^2$',
+
   setting:
     'Let a gradient matrix $G$ of $m$ rows and $n$ columns be replaced by its best approximation of rank $r$, which ' +
     'keeps the $r$ largest singular values.',
-  notes:
-    'The truncated singular value decomposition attains this error, and PowerSGD approximates it. It sends r ' +
-    '(m + n) numbers instead of m n.',
-  source: ['vogels2019', 'eckart1936'],
-
   parameters: {
     m: '1..inf',
     n: '1..inf',
@@ -24,9 +20,8 @@ export default theorem({
     U: '(-inf, inf)^(m x r)',
     V: '(-inf, inf)^(n x r)',
   },
-  testRanges: { m: '1..6', n: '1..6', r: '1..6', G: '[-3, 3]^(m x n)', U: '[-1, 1]^(m x r)', V: '[-1, 1]^(n x r)' },
-  when: 'r <= min(m, n)',
   where: { e: 'sum_{i=r+1}^{min(m, n)} sigma_i(G)^2' },
+  when: 'r <= min(m, n)',
   symbols: {
     G: 'a gradient',
     m: 'its rows',
@@ -58,15 +53,24 @@ export default theorem({
       },
     },
     best: {
-      claim: "|G - U*V'|_F^2 >= e",
-      provenance: { published: 'eckart1936' },
-      scale: '|G|_F^2',
       summary: 'no matrix of rank r does better (Eckart and Young)',
+      claim: "|G - U*V'|_F^2 >= e",
+      scale: '|G|_F^2',
+      provenance: { published: 'eckart1936' },
       tightness: { ratio: 1, on: equalSingularValues },
       mutants: { 'e + sigma_r(G)^2': 'uses the smallest error of rank r - 1' },
     },
   },
+
+  source: ['vogels2019', 'eckart1936'],
+
   proofIdea:
     'The squared norm is the sum of the squared singular values. The $r$ largest of them carry at least a ' +
     'proportional fraction of the sum.',
+
+  testRanges: { m: '1..6', n: '1..6', r: '1..6', G: '[-3, 3]^(m x n)', U: '[-1, 1]^(m x r)', V: '[-1, 1]^(n x r)' },
+
+  notes:
+    'The truncated singular value decomposition attains this error, and PowerSGD approximates it. It sends r ' +
+    '(m + n) numbers instead of m n.',
 });

@@ -7,16 +7,11 @@ export default theorem({
   summary:
     'With symmetric unimodal noise and signal-to-noise ratio $S$, the majority of $M$ independent signs is ' +
     'wrong with probability at most $\\frac{1}{\\sqrt{M}S}$',
+
   setting:
     'Let an odd number $M$ of workers vote on the sign of a gradient entry, each with independent noise that is ' +
     'symmetric and has one peak.',
-  notes:
-    'Every symmetric unimodal distribution is a mixture of uniform ones, here on [-a_i, a_i]. Workers err independently. ' +
-    'The bounds for one worker are Gauss’s inequality.',
-  source: ['bernstein2018', 'bernstein2019'],
-
   parameters: { n: '1..inf', a: '(0, inf)^n', w: '(0, inf)^n', g: '(0, inf)', m: '0..inf' },
-  testRanges: { n: '1..4', a: '[0.0001, 5]^n', w: '[0.01, 1]^n', g: '[0.01, 5]', m: '0..50' },
   where: {
     M: '2*m + 1',
     S: 'g/sqrt((sum_i w_i*a_i^2/3)/(sum_i w_i))',
@@ -52,9 +47,9 @@ export default theorem({
       },
     },
     one: {
+      summary: 'since one worker errs with a probability below 1/2',
       claim: 'p <= (2/(9*S^2) if S > 2/sqrt(3) else 1/2 - S/(2*sqrt(3)))',
       provenance: { published: 'bernstein2018' },
-      summary: 'since one worker errs with a probability below 1/2',
       tightness: { ratio: 1, on: [uniformNoise(1, 0), on({ a: [0.0001, 3], w: [1, 0.5], g: 2, m: 0 })] },
       mutants: {
         '1/(9*S^2) when S > 2/sqrt(3)': 'halves the bound for a high signal-to-noise ratio',
@@ -62,7 +57,16 @@ export default theorem({
       },
     },
   },
+
+  source: ['bernstein2018', 'bernstein2019'],
+
   proofIdea:
     'Gauss’s inequality keeps the probability of one wrong sign below a half by a margin. Cantelli’s inequality for ' +
     'the number of wrong signs does the rest.',
+
+  testRanges: { n: '1..4', a: '[0.0001, 5]^n', w: '[0.01, 1]^n', g: '[0.01, 5]', m: '0..50' },
+
+  notes:
+    'Every symmetric unimodal distribution is a mixture of uniform ones, here on [-a_i, a_i]. Workers err independently. ' +
+    'The bounds for one worker are Gauss’s inequality.',
 });

@@ -7,10 +7,6 @@ export default theorem({
   summary:
     'With unbiased compression of gradient differences and $\\eta \\le \\frac{1}{L(1 + \\sqrt{(m - ' +
     '1)\\omega/n})}$, the mean squared gradient is at most $\\frac{2\\Delta}{\\eta k}$',
-  notes:
-    'With m near 1 + omega, a mean squared gradient of epsilon takes the order of (1 + omega/sqrt(n)) L ' +
-    'Delta/epsilon rounds: up to omega = sqrt(n), as many as without compression.',
-  source: 'gorbunov2021',
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'bounded-below', 'unbiased-compressor(omega)'],
   method: [
@@ -20,14 +16,16 @@ export default theorem({
     'x+ = x - eta*mean_i v_i+',
   ],
   parameters: { m: '1..inf', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)*omega/n)))' },
-  testRanges: { T: '1..4', m: '1..4' },
   symbols: {
     omega: '$\\omega$ relative variance of the compressor',
     m: 'steps from one full gradient to the next, in the mean',
     h: 'step size as a fraction of its limit',
   },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
+
+  source: 'gorbunov2021',
   provenance: { published: 'gorbunov2021' },
+
   proof: {
     from: 1,
     invariant:
@@ -41,6 +39,8 @@ export default theorem({
     },
     conclusion: { scale: 'k', 'bounded-below(x)': '2/eta' },
   },
+
+  tightness: { ratio: 1, on: on(singleWorker([1]), identity({}), { h: 1, m: 1, T: 6 }) },
   mutants: {
     'Delta/(eta*k)': 'half the bound',
     '2*L*Delta/k': {
@@ -48,5 +48,9 @@ export default theorem({
       counterexample: on(singleWorker([1, 1]), scaledRandomK({ entries: 1 }), { h: 1, m: 4, T: 4 }),
     },
   },
-  tightness: { ratio: 1, on: on(singleWorker([1]), identity({}), { h: 1, m: 1, T: 6 }) },
+  testRanges: { T: '1..4', m: '1..4' },
+
+  notes:
+    'With m near 1 + omega, a mean squared gradient of epsilon takes the order of (1 + omega/sqrt(n)) L ' +
+    'Delta/epsilon rounds: up to omega = sqrt(n), as many as without compression.',
 });

@@ -6,15 +6,10 @@ export default theorem({
   summary:
     'Unbiased quantization of $x \\in \\mathbb{R}^d$ to $s$ levels has variance at most $\\min(d/s^2, ' +
     '\\sqrt{d}/s)\\|x\\|^2$',
+
   setting:
     'Let each entry over the norm be rounded at random to a multiple of $1/s$, so that its mean stays. The left ' +
     'side is the mean squared error over the squared norm.',
-  notes:
-    'Each |x_i|/|x| is rounded at random to one of the two nearest multiples of 1/s, with the probabilities ' +
-    'that preserve its mean.',
-  source: 'alistarh2017',
-  tier: 'core',
-
   parameters: { d: '1..inf', x: '(-inf, inf)^d', s: '1..inf' },
   where: { p_i: 'mod(s*|x_i|/|x|, 1)', variance: 'sum_i p_i*(1 - p_i)/s^2' },
   when: '|x| > 0',
@@ -32,8 +27,8 @@ export default theorem({
       tightness: { ratio: 0.92, on: allOnes(200, 1) },
     },
     sharp: {
-      claim: 'variance <= min(d/(4*s^2), sqrt(d)/s)',
       summary: 'the first term improves by a factor 4',
+      claim: 'variance <= min(d/(4*s^2), sqrt(d)/s)',
       provenance: {
         derived:
           'Use p (1 - p) <= 1/4 for the first term. For the second, p_i <= s |x_i|/|x| and |x|_1 <= sqrt(d) |x|.',
@@ -48,12 +43,20 @@ export default theorem({
       },
     },
   },
+
+  source: 'alistarh2017',
+
   proofIdea:
     'An entry at the relative position $u$ between two levels has the variance $u(1 - u)/s^2$. That is at most ' +
     '$1/(4s^2)$, and below $|x_i|/(s\\|x\\|)$. Add up, with $\\|x\\|_1 \\le \\sqrt{d}\\,\\|x\\|$.',
 
-  testRanges: { d: '1..1000', s: '1..16', x: '[-3, 3]^d' },
   examples: allOnes(9, 6),
+  testRanges: { d: '1..1000', s: '1..16', x: '[-3, 3]^d' },
+
+  notes:
+    'Each |x_i|/|x| is rounded at random to one of the two nearest multiples of 1/s, with the probabilities ' +
+    'that preserve its mean.',
+  tier: 'core',
 });
 
 function allOnes(d: number, s: number) {

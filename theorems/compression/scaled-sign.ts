@@ -4,20 +4,17 @@ export default theorem({
   title: 'Scaled sign compression',
   summary:
     'The compressor $\\frac{\\|x\\|_1}{d}\\,\\mathrm{sign}(x)$ has the squared error $\\|x\\|^2 - \\|x\\|_1^2/d$',
-  setting: 'Let a vector be sent as its signs, times the mean size of its entries.',
-  notes: 'For a long Gaussian vector it keeps the fraction 2/pi, or 64%, of the squared norm.',
-  source: ['karimireddy2019', 'rastegari2016, Section 3.1'],
 
+  setting: 'Let a vector be sent as its signs, times the mean size of its entries.',
   parameters: { d: '1..inf', x: '(-inf, inf)^d', c: '[0, inf)', s: '{-1, 1}^d' },
-  testRanges: { d: '1..8', x: '[-3, 3]^d', c: '[0, 3]' },
-  when: 'min_i |x_i| > 0.001',
   where: { q: '|x|_1/d*sign(x)' },
+  when: 'min_i |x_i| > 0.001',
   symbols: { x: 'any vector', d: 'number of its entries', q: 'what is sent', s: 'any signs', c: 'any scale of them' },
   claims: {
     error: {
       claim: '|x - q|^2 = |x|^2 - |x|_1^2/d',
-      provenance: { published: 'karimireddy2019' },
       scale: '|x|^2',
+      provenance: { published: 'karimireddy2019' },
       mutants: {
         '|x|^2 - |x|_1^2/d^2': 'divides by d^2 instead of d',
         '|x|^2*(1 - 1/d)': 'claims that the worst-case error is attained for every vector',
@@ -25,19 +22,26 @@ export default theorem({
       },
     },
     worst: {
+      summary: 'so error feedback can take it for any vector',
       claim: '|x - q|^2 <= (1 - 1/d)*|x|^2',
       provenance: { published: 'karimireddy2019' },
-      summary: 'so error feedback can take it for any vector',
       tightness: { ratio: 0.99, on: on({ x: [3, 0.002, 0.002, 0.002], c: 1, s: [1, 1, 1, 1] }) },
       mutants: { '|x|^2/2': 'claims the contraction factor 1/2 in every dimension' },
     },
     best: {
+      summary: 'no other signs and no other scale do better',
       claim: '|x - q|^2 <= |x - c*s|^2',
       provenance: { published: 'rastegari2016, Section 3.1' },
-      summary: 'no other signs and no other scale do better',
       tightness: { ratio: 1, on: on({ x: [3, 1], c: 2, s: [1, 1] }) },
       mutants: { '0.9*|x - c*s|^2': 'claims an error 10% below the error of every scaled sign vector' },
     },
   },
+
+  source: ['karimireddy2019', 'rastegari2016, Section 3.1'],
+
   proofIdea: 'The message is the projection of $x$ on its vector of signs. The rest is Pythagoras.',
+
+  testRanges: { d: '1..8', x: '[-3, 3]^d', c: '[0, 3]' },
+
+  notes: 'For a long Gaussian vector it keeps the fraction 2/pi, or 64%, of the squared norm.',
 });

@@ -5,15 +5,10 @@ export default theorem({
   summary:
     'On $f(x) = \\epsilon|x_1 + x_2| + |x_1 - x_2|$ with $\\epsilon < 1$, sign descent keeps $x_1 + x_2$ ' +
     'constant and never approaches the minimum',
-  notes:
-    'The minimum 0 lies at the origin, and every step moves along a line x_1 + x_2 = c. For any start with c > 0 and ' +
-    'any step, unless the run lands exactly on the kink x_1 = x_2, where it depends on the subgradient.',
-  source: 'karimireddy2019',
 
-  where: { 'f(x)': 'eps*|x_1 + x_2| + |x_1 - x_2|' },
   method: 'x+ = x - gamma*sign(∇f(x))',
   parameters: { eps: '[0.05, 1.5]', gamma: '(0, inf)', x0: '[0.1, 3], [0.1, 3]' },
-  testRanges: { T: '1..200', gamma: '[0.001, 1]' },
+  where: { 'f(x)': 'eps*|x_1 + x_2| + |x_1 - x_2|' },
   when: 'eps < 1',
   symbols: { eps: '$\\epsilon$ slope along the diagonal', gamma: '$\\gamma$ step size' },
   claims: {
@@ -34,5 +29,14 @@ export default theorem({
       mutants: { 'x0_1 + x0_2 - 2*gamma*k': 'claims that both coordinates decrease in every iteration' },
     },
   },
+
+  source: 'karimireddy2019',
+
   proofIdea: 'The steep term decides both signs, and they are opposite. So no step changes $x_1 + x_2$.',
+
+  testRanges: { T: '1..200', gamma: '[0.001, 1]' },
+
+  notes:
+    'The minimum 0 lies at the origin, and every step moves along a line x_1 + x_2 = c. For any start with c > 0 and ' +
+    'any step, unless the run lands exactly on the kink x_1 = x_2, where it depends on the subgradient.',
 });

@@ -6,13 +6,6 @@ export default theorem({
   summary:
     'On smooth Lipschitz losses, without delays, $k$ single-node updates give a mean squared gradient of at ' +
     'most $\\frac{2n\\Delta}{\\eta k} + \\frac{\\eta L G^2}{n} + \\frac{4n\\eta^2L^2G^2}{(1-\\rho)^2}$',
-  notes:
-    'In each iteration a random node averages with its neighbors and takes a gradient step, so n iterations ' +
-    'cost as much as one synchronous round. A step size of order 1/sqrt(T) gives the rate O(1/sqrt(T)), and ' +
-    'the network enters only a term O(1/T). This is a special case of the source, which also allows stale ' +
-    'gradients and bounds their dissimilarity instead of their norm.',
-  source: 'lian2018',
-  tier: 'core',
 
   assumes: [
     'finite-sum(n)',
@@ -31,16 +24,18 @@ export default theorem({
   where: ['eta > 0'],
   when: 'rho < 1',
   claim: 'E[meanGradSquared] <= 2*n*Delta/(eta*k) + eta*L*G^2/n + n*(2*eta*L*G/(1 - rho))^2 when k >= 1',
+
+  source: 'lian2018',
   provenance: {
     derived:
       'In mean square, one mixing step contracts the deviation of the nodes from their mean x by 1 - (1 - rho)/n, and a gradient step adds at most eta G to its norm. So E sum_i |x_i - x|^2 <= (2 n eta G/(1 - rho))^2. The mean x takes SGD steps of size eta/n whose squared bias is at most L^2/n times that sum. Sum the descent lemma over the iterations.',
   },
+
   proofIdea:
     'Mixing keeps the mean model, which so takes steps of SGD of size $\\eta/n$. Its gradients are taken at the ' +
     'nodes, and are wrong by $L$ times their distance from the mean. A random node’s mixing takes $(1 - \\rho)/n$ ' +
     'of that distance’s mean square, and its step adds $\\eta G/\\sqrt{n}$ to its square root.',
 
-  testRanges: { T: '1..8', eta: '[0.01/L, 2/L]' },
   tightness: { ratio: 0.4, on: nearMaximum() },
   mutants: {
     '2*Delta/(3*eta*k) + eta*L*G^2/n + n*(2*eta*L*G/(1 - rho))^2': {
@@ -52,6 +47,14 @@ export default theorem({
     eta: '0.05/L',
     T: 240,
   }),
+  testRanges: { T: '1..8', eta: '[0.01/L, 2/L]' },
+
+  notes:
+    'In each iteration a random node averages with its neighbors and takes a gradient step, so n iterations ' +
+    'cost as much as one synchronous round. A step size of order 1/sqrt(T) gives the rate O(1/sqrt(T)), and ' +
+    'the network enters only a term O(1/T). This is a special case of the source, which also allows stale ' +
+    'gradients and bounds their dissimilarity instead of their norm.',
+  tier: 'core',
 });
 
 /** Two nodes with the same cosine loss, started near its maximum. */

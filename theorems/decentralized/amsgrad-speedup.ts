@@ -5,8 +5,6 @@ export default theorem({
   title: 'Decentralized AMSGrad: the step size for a linear speedup',
   summary:
     'For equal losses and the step size $1/\\sqrt{Td}$, the rate is $O(1/\\sqrt{T})$, without a speedup from $N$ nodes',
-  notes: 'We state only a case in which each node runs gradient descent.',
-  source: 'chen2022, Theorem 3',
 
   assumes: ['smooth(L)', 'lipschitz(G)', 'minimizer'],
   method: ['x+ = x - ∇f(x)/sqrt(eps*T*d)'],
@@ -23,8 +21,21 @@ export default theorem({
     rest: 'terms of higher order',
   },
   claim: 'mean_{j<T} |∇f(x_j)|^2/sqrt(eps) <= first + rest when 16*L <= sqrt(eps*T*d)',
+
+  source: 'chen2022, Theorem 3',
   provenance: {
     derived: 'The step size is below 1/L, so the descent lemma bounds the left side by 2 sqrt(d/T) Delta.',
+  },
+
+  proofIdea:
+    'With equal losses and exact gradients, all nodes take the same gradient step. The printed step size does not ' +
+    'depend on $N$, so neither does the run. The descent lemma gives the bound without the speedup.',
+
+  mutants: {
+    'first/8 + rest': {
+      counterexample: on(huber({ L: 1, kink: 1, start: 2 }), { N: 1, eps: 100, T: 100 }),
+      reason: 'divides the leading term by 8',
+    },
   },
   falseClaims: {
     'mean_{j<T} |∇f(x_j)|^2/sqrt(eps) <= first/sqrt(N) + rest when 16*L <= sqrt(eps*T*d)': {
@@ -52,16 +63,8 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'With equal losses and exact gradients, all nodes take the same gradient step. The printed step size does not ' +
-    'depend on $N$, so neither does the run. The descent lemma gives the bound without the speedup.',
-
-  testRanges: { N: '1..100' },
   examples: on(huber({ L: 1, kink: 1, start: 2 }), { N: 100, eps: 100, T: 100 }),
-  mutants: {
-    'first/8 + rest': {
-      counterexample: on(huber({ L: 1, kink: 1, start: 2 }), { N: 1, eps: 100, T: 100 }),
-      reason: 'divides the leading term by 8',
-    },
-  },
+  testRanges: { N: '1..100' },
+
+  notes: 'We state only a case in which each node runs gradient descent.',
 });

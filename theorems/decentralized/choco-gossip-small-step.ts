@@ -12,18 +12,13 @@ export default theorem({
   summary:
     'Without compression, and with a step size of the order of the squared spectral gap, CHOCO-Gossip contracts by ' +
     'exactly $1 - \\gamma(1 - \\lambda_2)$',
-  notes:
-    'The step size has the square of the spectral gap in its numerator, where `decentralized/choco-gossip` has the ' +
-    'gap itself. The rate then has the cube of the gap, and misses the bound of that theorem on a path of nine ' +
-    'nodes. The source is cited for the method only.',
-  source: 'koloskova2019',
 
   assumes: ['finite-sum(n)', 'isotropic(h)@each', 'doubly-stochastic', 'mixing(rho)'],
-  // On slower networks the rate is within 1e-13 of 1, where doubles do not tell it from the mean, which stays.
-  when: ['n >= 2', 'rho < 0.9999'],
   method: ['x_i0 = x0 - ∇f_i(x0)/h', 'x_i+ = x_i + gamma*sum_j W_ij*(x_j - x_i)', 'x+ = mean_i x_i+'],
   parameters: { gamma: 's^2/(8*s + s^2 + 4*beta^2 + 2*s*beta^2)' },
   where: { s: '1 - rho', beta: '1 - lambdaMin' },
+  // On slower networks the rate is within 1e-13 of 1, where doubles do not tell it from the mean, which stays.
+  when: ['n >= 2', 'rho < 0.9999'],
   symbols: {
     gamma: '$\\gamma$ step size of the gossip [1]',
     s: 'spectral gap of the network',
@@ -32,18 +27,26 @@ export default theorem({
     lambdaMin: '$\\lambda_n$ its smallest',
   },
   claim: 'rate = 1 - gamma*(1 - lambda2)',
+
+  source: 'koloskova2019',
   provenance: {
     derived:
       'Without compression an iteration multiplies by I - gamma (I - W). Its eigenvalues 1 - gamma (1 - lambda_i) are positive, so lambda_2 gives the rate.',
   },
+
   proofIdea:
     'With whole messages a round multiplies the disagreement by $I - \\gamma(I - W)$, and so removes only ' +
     '$\\gamma(1 - \\lambda_2)$ of its slowest part. The step size has the square of the spectral gap, so the ' +
     'rate has its cube.',
 
-  examples: pathGraph,
   mutants: {
     '1 - gamma': 'omits the spectral gap 1 - lambda2',
     'rate^2 <= 1 - s^2/82': { counterexample: pathGraph, reason: 'claims the rate of the larger step size' },
   },
+  examples: pathGraph,
+
+  notes:
+    'The step size has the square of the spectral gap in its numerator, where `decentralized/choco-gossip` has the ' +
+    'gap itself. The rate then has the cube of the gap, and misses the bound of that theorem on a path of nine ' +
+    'nodes. The source is cited for the method only.',
 });

@@ -19,18 +19,12 @@ export default theorem({
   summary:
     'With a $\\delta$-contractive compressor and spectral gap $s$, the expected consensus and compression ' +
     'error decreases like $(1 - s^2\\delta/82)^k$',
-  notes:
-    'Node i starts at the minimizer of its parabola, and sends compressed corrections of its public copy z_i. We ' +
-    'chose a step size gamma that gives the stated rate in our tests, and have not compared it with the source. For ' +
-    'a smaller step size, see `decentralized/choco-gossip-small-step`.',
-  source: 'koloskova2019',
 
   assumes: ['finite-sum(n)', 'isotropic(h)@each', 'doubly-stochastic', 'mixing(rho)', 'contraction(delta)'],
   method: chocoGossip,
   parameters: { eta: '1/h', gamma: 's*delta/(16*s + s^2 + 4*beta^2 + 2*s*beta^2 - 8*s*delta)' },
-  testRanges: { T: '1..40' },
-  when: 'rho < 1',
   where: { s: '1 - rho', beta: '1 - lambdaMin', V: 'sum_i (|x_i - mean_j x_j|^2 + |x_i - z_i|^2)' },
+  when: 'rho < 1',
   symbols: {
     gamma: '$\\gamma$ step size of the gossip [1]',
     s: 'spectral gap of the network',
@@ -39,7 +33,10 @@ export default theorem({
     V: 'squared distances of the nodes from their mean, and from their public copies z_i [X^2]',
   },
   claim: 'E[V] <= (1 - s^2*delta/82)^k*V0',
+
+  source: 'koloskova2019',
   provenance: { published: 'koloskova2019' },
+
   proofIdea:
     'Gossip on the copies shrinks the disagreement, and adds a little of the copies’ error. Compression shrinks ' +
     'that error, and adds a little of the disagreement. For a short enough step their sum contracts.',
@@ -58,4 +55,10 @@ export default theorem({
       reason: 'the consensus step size 1 is too large for the stale compressed estimates',
     },
   },
+  testRanges: { T: '1..40' },
+
+  notes:
+    'Node i starts at the minimizer of its parabola, and sends compressed corrections of its public copy z_i. We ' +
+    'chose a step size gamma that gives the stated rate in our tests, and have not compared it with the source. For ' +
+    'a smaller step size, see `decentralized/choco-gossip-small-step`.',
 });

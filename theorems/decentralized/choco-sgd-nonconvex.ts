@@ -17,10 +17,6 @@ export default theorem({
   summary:
     'With compressed gossip and bounded gradients, the mean squared gradient is at most $\\frac{2\\Delta}{\\eta ' +
     'k} + \\frac{\\eta L\\sigma^2}{n} + O(\\eta^2)$',
-  notes:
-    'The source proves the rate O(1/sqrt(n T)); the constants here are ours. All nodes start from the same ' +
-    'point, x is their average, and z_i is the public copy of node i. It starts at that point too, and not at 0.',
-  source: ['koloskova2020deep', 'koloskova2019, for the method'],
 
   assumes: [
     'finite-sum(n)',
@@ -34,14 +30,13 @@ export default theorem({
   ],
   method: warmStartChocoSgd,
   parameters: { c: '(0, 1]', eta: 'c/L', gamma: 's*delta/(16*s + s^2 + 4*beta^2 + 2*s*beta^2 - 8*s*delta)' },
-  testRanges: { T: '1..12', c: '[0.001, 1]' },
-  when: 'rho < 1',
   where: {
     s: '1 - rho',
     beta: '1 - lambdaMin',
     q: 'sqrt(1 - gamma*s/2)',
     V: '2*eta^2*(G^2 + sigma2)*(q/(1 - q))^2',
   },
+  when: 'rho < 1',
   symbols: {
     c: 'step size in units of 1/L',
     gamma: '$\\gamma$ step size of the gossip [1]',
@@ -53,12 +48,12 @@ export default theorem({
   },
   claims: {
     rate: {
+      assumes: ['bounded-below'],
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + L^2*V when k >= 1',
       provenance: {
         derived:
           'Gossip keeps the mean x, which moves by -eta times a mean of n independent stochastic gradients. Their mean has a variance of at most sigma2/n, and a bias e with E|e|^2 <= L^2 V by the claim `disagreement`. For eta <= 1/L, the descent lemma gives E[f(x+)] <= f(x) - eta (|∇f(x)|^2 - |e|^2)/2 + L eta^2 sigma2/(2 n). Sum over k steps.',
       },
-      assumes: ['bounded-below'],
       tightness: { ratio: 0.3, on: identicalCosines },
       mutants: {
         'Delta/(4*eta*k) + eta*L*sigma2/n + L^2*V': {
@@ -68,9 +63,9 @@ export default theorem({
       },
     },
     disagreement: {
+      summary: 'the consensus and compression error',
       claim: 'E[mean_i (|x_i - x|^2 + |x_i - z_i|^2)] <= (1 - q^k)^2*V',
       provenance: { derived: 'docs/explanation/derivations.md#choco-sgd' },
-      summary: 'the consensus and compression error',
       tightness: { ratio: 0.4, on: oppositeGradients(1) },
       mutants: {
         '2*eta^2*(G^2 + sigma2)': {
@@ -80,8 +75,17 @@ export default theorem({
       },
     },
   },
+
+  source: ['koloskova2020deep', 'koloskova2019, for the method'],
+
   proofIdea:
     'A round of compressed gossip shrinks disagreement and the error of the copies together by a fixed factor, and ' +
     'a step adds a bounded amount: so they stay below $V$. The mean model takes steps of SGD with the noise of $n$ ' +
     'samples. Its gradients are taken at the nodes, and so are wrong by $L^2V$ in the square.',
+
+  testRanges: { T: '1..12', c: '[0.001, 1]' },
+
+  notes:
+    'The source proves the rate O(1/sqrt(n T)); the constants here are ours. All nodes start from the same ' +
+    'point, x is their average, and z_i is the public copy of node i. It starts at that point too, and not at 0.',
 });

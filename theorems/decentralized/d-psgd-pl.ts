@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'For $\\eta \\le \\frac{1 - \\rho}{2L}$, the expected gap falls like $(1 - \\eta\\mu)^k$ to $\\frac{\\eta' +
     ' L\\sigma^2}{2\\mu n}$ plus network terms of order $\\eta^2$',
-  source: 'lian2017, for the method',
 
   assumes: [
     'finite-sum(n)',
@@ -33,6 +32,8 @@ export default theorem({
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
   },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
+
+  source: 'lian2017, for the method',
   provenance: {
     derived:
       'The proof of decentralized/d-psgd bounds the squared consensus error by V. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
@@ -63,6 +64,7 @@ export default theorem({
       'bounded-variance': 'L*eta^2/(2*n)',
     },
   },
+
   mutants: {
     '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor B/(2*mu)' },
     '(1 - eta*mu)^(3*k)*Delta + B/(2*mu)': {

@@ -20,23 +20,21 @@ export default theorem({
   summary:
     'With heterogeneity $\\zeta^2$ and $\\eta L < 1 - \\rho$, the root mean square consensus error is at most ' +
     '$\\frac{\\eta\\zeta}{1 - \\rho - \\eta L}$',
-  notes:
-    'All nodes start from the same point, and x is their average. The source assumes bounded gradients ' +
-    'instead of bounded heterogeneity.',
-  source: 'yuan2016',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'dissimilarity(zeta2)', 'doubly-stochastic', 'mixing(rho)'],
   method: decentralizedGradientDescent,
   parameters: { a: '(0, 1)', eta: 'a*(1 - rho)/L' },
-  testRanges: { T: '1..30' },
+  where: { q: 'rho + eta*L' },
   when: 'rho < 1',
   symbols: {
     a: 'step size as a fraction of its limit',
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
     q: 'contraction factor of the consensus error per step',
   },
-  where: { q: 'rho + eta*L' },
   claim: 'sqrt(mean_i |x_i - x|^2) <= eta*sqrt(zeta2)*(1 - q^k)/(1 - q)',
+
+  source: 'yuan2016',
+
   proofIdea:
     'A round shrinks the disagreement by $\\rho$, and a step adds $\\eta$ times that of the gradients. These differ ' +
     'by $\\zeta$ at the mean, and by $L$ times the disagreement more at the nodes. That is a geometric series.',
@@ -69,4 +67,9 @@ export default theorem({
       reason: 'the network mixes more slowly than assumed',
     },
   },
+  testRanges: { T: '1..30' },
+
+  notes:
+    'All nodes start from the same point, and x is their average. The source assumes bounded gradients ' +
+    'instead of bounded heterogeneity.',
 });

@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'On convex $G$-Lipschitz losses, the average iterate has a mean optimality gap of at most ' +
     '$\\frac{D^2}{2\\eta k} + \\frac{\\eta G^2}{2} + \\frac{2\\eta G^2}{1 - \\rho}$',
-  notes:
-    'The best step size gives O(D G/sqrt((1 - rho) T)). Each node is within eta G sqrt(n)/(1 - rho) of the ' +
-    'average. The source has a bound of the same form for time-varying graphs, with a constant that is ' +
-    'exponential in the number of nodes in place of 1/(1 - rho).',
-  source: 'nedic2009',
-  tier: 'core',
 
   assumes: ['finite-sum(n)', 'convex@each', 'lipschitz(G)@each', 'minimizer', 'doubly-stochastic', 'mixing(rho)'],
   method: decentralizedGradientDescent,
@@ -21,9 +15,10 @@ export default theorem({
   when: 'rho < 1',
   symbols: { c: 'step size in units of D/(G sqrt(T))', network: 'error term of the network' },
   claim: 'meanGap <= D^2/(2*eta*k) + eta*G^2/2 + network when k >= 1',
+
+  source: 'nedic2009',
   provenance: { derived: 'See the proof. The source has another network term.' },
 
-  testRanges: { T: '1..30', c: '[0.01, 10]' },
   proof: {
     assuming: ['rho > 0', 'D > 0'],
     state: ['x = mean_i x_i'],
@@ -38,6 +33,7 @@ export default theorem({
     },
     conclusion: { scale: 'k' },
   },
+
   tightness: { ratio: 0.3, on: identicalAbsoluteValues(20) },
   mutants: {
     'D^2/(8*eta*k) + eta*G^2/2 + network': 'a quarter of the first term',
@@ -46,6 +42,13 @@ export default theorem({
       reason: 'omits the network term',
     },
   },
+  testRanges: { T: '1..30', c: '[0.01, 10]' },
+
+  notes:
+    'The best step size gives O(D G/sqrt((1 - rho) T)). Each node is within eta G sqrt(n)/(1 - rho) of the ' +
+    'average. The source has a bound of the same form for time-varying graphs, with a constant that is ' +
+    'exponential in the number of nodes in place of 1/(1 - rho).',
+  tier: 'core',
 });
 
 /** Two nodes with the loss |x|, which average exactly in every round. */

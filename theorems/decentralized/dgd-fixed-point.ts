@@ -15,10 +15,6 @@ export default theorem({
   summary:
     'With a constant step size, DGD converges like $(1 - \\eta\\mu)^k$ to within ' +
     '$\\frac{\\eta\\sqrt{\\kappa}\\sigma_*}{1 - \\rho}$ of the minimizer',
-  notes:
-    'DGD is gradient descent on the sum of the losses plus a consensus penalty of weight 1/eta. Its minimizer ' +
-    'differs from x* unless x* minimizes every local loss.',
-  source: 'yuan2016',
 
   assumes: [
     'finite-sum(n)',
@@ -31,7 +27,7 @@ export default theorem({
   ],
   method: decentralizedGradientDescent,
   parameters: { c: '(0, 1]', eta: 'c*(1 + lambdaMin)/(mu + L)' },
-  testRanges: { T: '1..40' },
+  where: { b: 'eta*sqrt(kappa*sigma2)/(1 - rho)' },
   when: 'rho < 1',
   symbols: {
     c: 'step size as a fraction of its limit',
@@ -39,9 +35,11 @@ export default theorem({
     sigma2: '$\\sigma_\\star^2$ mean squared gradient of the nodes at x* [F^2/X^2]',
     b: 'how far from x* the nodes settle, at most [X]',
   },
-  where: { b: 'eta*sqrt(kappa*sigma2)/(1 - rho)' },
   claim: 'sqrt(mean_i |x_i - x*|^2) <= (1 - eta*mu)^k*(D + b) + b',
+
+  source: 'yuan2016',
   provenance: { derived: 'docs/explanation/derivations.md#the-fixed-point-of-decentralized-gradient-descent' },
+
   proofIdea:
     'A step contracts by $1 - \\eta\\mu$, so the nodes tend to a fixed point. There the pull of the neighbors ' +
     'cancels each node’s own gradient, which keeps them within $\\eta\\sigma_\\star/(1 - \\rho)$ of their mean. The ' +
@@ -62,4 +60,9 @@ export default theorem({
       reason: 'the step size is stable for a single node, but not on the network',
     },
   },
+  testRanges: { T: '1..40' },
+
+  notes:
+    'DGD is gradient descent on the sum of the losses plus a consensus penalty of weight 1/eta. Its minimizer ' +
+    'differs from x* unless x* minimizes every local loss.',
 });

@@ -15,10 +15,6 @@ export default theorem({
   summary:
     'For small step sizes, heterogeneity causes a consensus error of order $\\frac{\\eta\\zeta}{1 - \\rho}$, and ' +
     'noise only one of order $\\frac{\\eta\\sigma}{\\sqrt{1 - \\rho}}$',
-  notes:
-    'All nodes start from the same point, and x is their average. Mixing ' +
-    'follows the gradient step, so both terms have a factor rho and vanish on the complete graph.',
-  source: 'koloskova2020',
 
   assumes: [
     'finite-sum(n)',
@@ -31,15 +27,17 @@ export default theorem({
   ],
   method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j', 'x+ = mean_i x_i+'],
   parameters: { a: '(0, 1]', eta: 'a*(1 - rho)/L' },
-  testRanges: { T: '1..12' },
+  where: { q: 'rho*(1 + eta*L)' },
   when: 'rho < 1',
   symbols: {
     a: 'step size as a fraction of its limit',
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
     q: 'contraction factor of the consensus error per step',
   },
-  where: { q: 'rho*(1 + eta*L)' },
   claim: 'E[mean_i |x_i - x|^2] <= (eta*rho)^2*(sqrt(zeta2)/(1 - q) + sqrt(sigma2/(1 - q^2)))^2',
+
+  source: 'koloskova2020',
+
   proofIdea:
     'A step stretches the disagreement by $1 + \\eta L$ at most and adds $\\eta\\zeta$, and a round shrinks it by ' +
     '$\\rho$. So different data add up in a geometric series. The noise is independent, and adds up only in the ' +
@@ -78,4 +76,9 @@ export default theorem({
       reason: 'mixing before the gradient step loses the factor rho',
     },
   },
+  testRanges: { T: '1..12' },
+
+  notes:
+    'All nodes start from the same point, and x is their average. Mixing ' +
+    'follows the gradient step, so both terms have a factor rho and vanish on the complete graph.',
 });

@@ -9,7 +9,6 @@ export default theorem({
   summary:
     'On smooth losses and with a small step size, the expected mean squared gradient is at most ' +
     '$\\frac{4\\Delta}{\\eta k} + \\frac{2\\eta L\\sigma^2}{n}$ plus a network term of order $\\eta^2$',
-  source: 'wang2021cooperative, Theorem 2',
 
   assumes: [
     'finite-sum(n)',
@@ -34,12 +33,14 @@ export default theorem({
     drift: 'error from the disagreement of the nodes',
   },
   claim: 'E[meanGradSquared] <= 4*Delta/(eta*k) + 2*eta*L*sigma2/n + drift when k >= 1',
+
+  source: 'wang2021cooperative, Theorem 2',
   provenance: { published: 'wang2021cooperative, Theorem 2', versionRead: 'JMLR 22' },
 
   proofIdea:
     'The average iterate takes SGD steps whose bias is bounded by the consensus error. Gossip contracts that error, ' +
     'and noise and heterogeneity increase it by $O(\\eta^2)$. Sum the descent lemma over the iterations.',
-  testRanges: { T: '1..6' },
+
   tightness: { ratio: 0.49, on: noiseless() },
   mutants: {
     'Delta/(eta*k) + 2*eta*L*sigma2/n + drift': { counterexample: noiseless(), reason: 'divides the first term by 4' },
@@ -49,6 +50,7 @@ export default theorem({
     },
     '4*Delta/(eta*k) + 2*eta*L*sigma2/n': { counterexample: heterogeneous(), reason: 'omits the network term' },
   },
+  testRanges: { T: '1..6' },
 
   notes:
     'This is the case of the source with one local step and no auxiliary variables. The nodes mix after the step. ' +

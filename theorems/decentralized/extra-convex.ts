@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'With a constant step size $\\eta < (1 + \\lambda_n)/L$, the running averages of the squared optimality and ' +
     'consensus residuals are $O(1/k)$, for arbitrarily heterogeneous data',
-  notes:
-    'The source proves this rate for its optimality residuals; the first claim makes the constant explicit. ' +
-    'The last claim covers the larger step sizes up to (5 + 3 lambda_n)/(4 L) of Li and Yan. That limit is ' +
-    'sharp: beyond it the method diverges on quadratics.',
-  source: ['shi2015', 'li2021extra, for the larger step sizes'],
-  tier: 'core',
 
   assumes: [
     'finite-sum(n)',
@@ -49,8 +43,8 @@ export default theorem({
       mutants: { 'V/((1 - c)*k^2)': 'claims the rate O(1/k^2)' },
     },
     gap: {
-      claim: 'meanGap <= max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k when k >= 1 and c < 1',
       summary: 'the optimality gap of the average iterate',
+      claim: 'meanGap <= max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k when k >= 1 and c < 1',
       provenance: {
         derived:
           'By smoothness and convexity, the gap at the average is at most the mean of <∇f_i(x_i) - ∇f_i(x*), x_i - x*> + L |x_i - x|^2. The decrease of the potential in the first claim bounds both terms.',
@@ -59,8 +53,8 @@ export default theorem({
       mutants: { 'max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k^2': 'claims the rate O(1/k^2)' },
     },
     disagreement: {
-      claim: 'mean_{j<k} mean_i |x_{i,j} - x_j|^2 <= 2*V/((1 - rho)*k) when k >= 1 and c < 1',
       summary: 'the consensus error',
+      claim: 'mean_{j<k} mean_i |x_{i,j} - x_j|^2 <= 2*V/((1 - rho)*k) when k >= 1 and c < 1',
       provenance: { derived: 'Keep only the term <x, B x> in the decrease of the potential of the first claim.' },
       mutants: {
         '2*D^2/((1 - rho)*k)': {
@@ -70,8 +64,8 @@ export default theorem({
       },
     },
     'larger steps': {
-      claim: 'errors <= L*V/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k) when k >= 1',
       summary: 'the local gradients converge for all step sizes below the stability limit',
+      claim: 'errors <= L*V/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k) when k >= 1',
       provenance: { conjectured: 'the constants' },
       tightness: {
         ratio: 0.9,
@@ -102,14 +96,23 @@ export default theorem({
       },
     },
   },
+
+  source: ['shi2015', 'li2021extra, for the larger step sizes'],
+
   proofIdea:
     'The summed disagreement is a dual variable, and the method a primal-dual step. The squared distance of both to ' +
     'the solution, in a norm of the network, starts at $V$. It decreases by the disagreement, and by the inner ' +
     'product of the errors of gradients and models. The gap of the mean is at most that product plus $L$ times the ' +
     'disagreement.',
 
-  testRanges: { T: '1..40' },
   examples: on(identicalNodes(), { eta: '0.4*(5 + 3*lambdaMin)/(4*L)', T: 40 }),
+  testRanges: { T: '1..40' },
+
+  notes:
+    'The source proves this rate for its optimality residuals; the first claim makes the constant explicit. ' +
+    'The last claim covers the larger step sizes up to (5 + 3 lambda_n)/(4 L) of Li and Yan. That limit is ' +
+    'sharp: beyond it the method diverges on quadratics.',
+  tier: 'core',
 });
 
 /** Two nodes with the same quadratic. */

@@ -16,21 +16,21 @@ export default theorem({
   summary:
     'Chebyshev acceleration contracts the consensus error by $\\frac{2q^k}{1 + q^{2k}}$ with $q = ' +
     '\\frac{\\rho}{1 + \\sqrt{1 - \\rho^2}}$, so it needs $O(1/\\sqrt{1 - \\rho})$ rounds',
-  notes: 'The method needs the mixing rate rho, or an upper bound on it.',
-  source: ['arioli2014', 'scaman2017'],
 
   assumes: ['finite-sum(n)', 'isotropic(h)@each', 'doubly-stochastic', 'mixing(rho)'],
   method: chebyshevGossip,
   parameters: { eta: '1/h' },
-  testRanges: { T: '1..25' },
+  where: { q: 'rho/(1 + sqrt(1 - rho^2))' },
   when: 'rho > 0.01 and rho < 1',
   symbols: { q: 'rate with momentum' },
-  where: { q: 'rho/(1 + sqrt(1 - rho^2))' },
   claim: 'consensus <= 2*q^k/(1 + q^(2*k))*consensus0',
+
+  source: ['arioli2014', 'scaman2017'],
   provenance: {
     derived:
       'After k rounds the error is multiplied by T_k(W/rho)/T_k(1/rho), where T_k is the Chebyshev polynomial. It is at most 1 on [-1, 1], and T_k(1/rho) = (q^k + q^-k)/2.',
   },
+
   proofIdea:
     'After $k$ rounds the disagreement is a polynomial of the network times the first one. Of those with the value ' +
     '1 at 1, Chebyshev’s is the smallest on $[-\\rho, \\rho]$.',
@@ -47,4 +47,7 @@ export default theorem({
       reason: 'the network mixes more slowly than assumed',
     },
   },
+  testRanges: { T: '1..25' },
+
+  notes: 'The method needs the mixing rate rho, or an upper bound on it.',
 });

@@ -7,17 +7,11 @@ export default theorem({
     'If matching $l$ is active with probability $p_l$, then $\\|\\mathbb{E}[W^2] - J\\| \\le \\|I - \\alpha \\bar L ' +
     '- J\\|^2 + 2\\alpha^2 \\|\\sum_l p_l(1 - p_l) L_l\\|$, which is below 1 for small $\\alpha$ if the expected ' +
     'graph is connected',
+
   setting:
     'Let the links of a network be split into matchings with the Laplacians $L_l$, which are up independently with ' +
     'probabilitys $p_l$, and let links that are up have the weight $\\alpha$. For the matrix $W$ of a round let ' +
     '$M = \\mathbb{E}[W^TW]$: a round leaves at most $\\|M - J\\|_2$ of the squared disagreement, in expectation.',
-  notes:
-    'One round mixes with W = I - alpha sum_l B_l L_l, where the B_l are independent Bernoulli variables and ' +
-    'L_l is the Laplacian of a matching. All links of a matching can communicate in parallel. The left side ' +
-    'is the contraction factor that enters decentralized/matcha-nonconvex.',
-  source: 'wang2019matcha',
-  tier: 'core',
-
   parameters: {
     n: '2..inf',
     m: '1..inf',
@@ -69,8 +63,8 @@ export default theorem({
       mutants: { 'r^2': 'omits the variance term' },
     },
     exact: {
-      claim: 'M = (I - alpha*A)^2 + 2*alpha^2*V',
       summary: 'the exact second moment',
+      claim: 'M = (I - alpha*A)^2 + 2*alpha^2*V',
       provenance: {
         derived:
           'The B_l are independent with variance p_l (1 - p_l), and the Laplacian of a matching satisfies L_l^2 = 2 L_l.',
@@ -85,8 +79,8 @@ export default theorem({
       },
     },
     consensus: {
-      claim: 'tr(S_k) <= |M - J|_2^k*tr(S_0)',
       summary: 'the expected squared consensus error after k rounds',
+      claim: 'tr(S_k) <= |M - J|_2^k*tr(S_0)',
       provenance: {
         derived:
           'A round maps a deviation e with J e = 0 to W e. Given e, its expected squared norm is <e, (M - J) e>.',
@@ -94,13 +88,22 @@ export default theorem({
       mutants: { '|M - J|_2^(2*k)*tr(S_0)': 'twice the rate' },
     },
   },
+
+  source: 'wang2019matcha',
+
   proofIdea:
     'A round is $W = I - \\alpha\\sum_l B_l L_l$, with independent coins $B_l$. Expand the mean of its square: a ' +
     'matching has $L_l^2 = 2L_l$. That gives $(I - \\alpha A)^2 + 2\\alpha^2 V$, whose norm is at most the sum of ' +
     'two.',
 
-  testRanges: { k: '0..3', z: '[-1, 1]^n', n: '4..7', m: '1..3', alpha: '[0.01, 0.8]', p: '[0.1, 1]^m' },
   examples: [ringOfFive(0.5), ringOfFive(0.2)],
+  testRanges: { k: '0..3', z: '[-1, 1]^n', n: '4..7', m: '1..3', alpha: '[0.01, 0.8]', p: '[0.1, 1]^m' },
+
+  notes:
+    'One round mixes with W = I - alpha sum_l B_l L_l, where the B_l are independent Bernoulli variables and ' +
+    'L_l is the Laplacian of a matching. All links of a matching can communicate in parallel. The left side ' +
+    'is the contraction factor that enters decentralized/matcha-nonconvex.',
+  tier: 'core',
 });
 
 /** A ring of five nodes, decomposed into three matchings. */

@@ -18,14 +18,10 @@ export default theorem({
   summary:
     'The exponential graph on $n$ nodes has a spectral gap of at least $\\frac{2}{1 + \\lceil\\log_2 n\\rceil}$, ' +
     'with equality for even $n$',
+
   setting:
     'Let each of $n$ nodes on a ring take the plain mean of itself and of $m = \\lceil\\log_2 n\\rceil$ others, 1, ' +
     '2, 4, … positions ahead.',
-  notes:
-    'Each node of a ring averages itself and the m = ceil(log2(n)) nodes at distances 1, 2, 4, ... with equal ' +
-    'weights.',
-  source: 'ying2021',
-
   computation: exponentialGraph,
   symbols: {
     n: 'number of nodes',
@@ -35,8 +31,8 @@ export default theorem({
   claims: {
     even: {
       claim: 'rate = 1 - 2/(1 + m) when mod(n, 2) == 0',
-      provenance: { published: 'ying2021' },
       scale: '1',
+      provenance: { published: 'ying2021' },
       mutants: {
         '1 - 1/(1 + m)': 'halves the spectral gap',
         'when n >= 3': {
@@ -58,8 +54,15 @@ export default theorem({
       mutants: { '1 - 2.5/(1 + m)': 'claims a spectral gap that is 25% larger' },
     },
   },
+
+  source: 'ying2021',
+
   proofIdea:
     'The matrix is circulant, so its eigenvectors are waves. On the one that alternates, only the link to the next ' +
     'node has the opposite sign: that gives $(m - 1)/(m + 1)$. That no other wave is slower takes an estimate of ' +
     'sums of roots of unity.',
+
+  notes:
+    'Each node of a ring averages itself and the m = ceil(log2(n)) nodes at distances 1, 2, 4, ... with equal ' +
+    'weights.',
 });

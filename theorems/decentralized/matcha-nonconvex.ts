@@ -8,12 +8,6 @@ export default theorem({
     '$\\eta L \\le p/4$, the mean squared ' +
     'gradient is at most $\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{n} + 8\\eta^2L^2(\\frac{\\sigma^2}{p} + ' +
     '\\frac{4\\zeta^2}{p^2})$',
-  notes:
-    'The analysis of MATCHA uses its random matchings only through the contraction 1 - p, which ' +
-    'decentralized/gossip-matcha bounds. This file states the case in which all links are active together, ' +
-    'with probability 1/m. The bound has the form of the source, with our constants.',
-  source: ['wang2019matcha', 'koloskova2020, for rounds at random'],
-  tier: 'core',
 
   assumes: [
     'finite-sum(n)',
@@ -78,8 +72,8 @@ export default theorem({
       },
     },
     sharp: {
-      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2 when k >= 1',
       summary: 'a sharper bound, for step sizes up to (1 - q)/L',
+      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + (L*R)^2 when k >= 1',
       provenance: {
         derived:
           'The argument of docs/explanation/derivations.md#decentralized-sgd uses W only through its contraction in mean square, which is q here, because the rounds are independent of the iterates and the noise.',
@@ -88,11 +82,20 @@ export default theorem({
       mutants: { 'Delta/(2*eta*k) + eta*L*sigma2/n + (L*R)^2': 'a quarter of the first term' },
     },
   },
+
+  source: ['wang2019matcha', 'koloskova2020, for rounds at random'],
+
   proofIdea:
     'The proof for decentralized SGD needs of the network only by how much a round shrinks disagreement in mean ' +
     'square. A round that happens once in $m$ steps leaves $1 - (1 - \\rho^2)/m$ of it.',
 
   testRanges: { T: '1..8', m: '1..4' },
+
+  notes:
+    'The analysis of MATCHA uses its random matchings only through the contraction 1 - p, which ' +
+    'decentralized/gossip-matcha bounds. This file states the case in which all links are active together, ' +
+    'with probability 1/m. The bound has the form of the source, with our constants.',
+  tier: 'core',
 });
 
 /** Heterogeneous cosine losses on which the local gradients cancel. */

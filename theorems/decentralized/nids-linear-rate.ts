@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'On smooth strongly convex losses and for any $\\eta < 2/L$, the mean squared error decreases like $\\max(1 ' +
     '- \\eta\\mu(2 - \\eta L), \\frac{1 + \\rho}{2})^k$',
-  notes:
-    'This is the rate of the source for a common step size: the condition number and the network enter ' +
-    'through a maximum, not a product. The left side is the optimization error plus the consensus error, ' +
-    'which equals mean_i |x_i - x*|^2. Without strong convexity the rate is O(1/k), with the same step sizes.',
-  source: ['li2019nids', 'yuan2018, for exact diffusion'],
-  tier: 'core',
 
   assumes: [
     'finite-sum(n)',
@@ -39,8 +33,8 @@ export default theorem({
   },
   claims: {
     linear: {
-      claim: 'error <= max(1 - eta*mu*(2 - eta*L), (1 + rho)/2)^k*V',
       assumes: ['strongly-convex(mu)@each'],
+      claim: 'error <= max(1 - eta*mu*(2 - eta*L), (1 + rho)/2)^k*V',
       provenance: {
         derived:
           'Let w be the error after the gradient step, and u the error of the correction term. In an eigendirection of (I - W)/2 with eigenvalue b > 0, x+ = (1 - b)(w - u) and u+ = b w + (1 - b) u, so x^2 + u^2 (1 - b)/b becomes (1 - b)(w^2 + u^2 (1 - b)/b), with 1 - b <= (1 + rho)/2. For b = 0, x+ = w. By cocoercivity |w|^2 <= (1 - eta mu (2 - eta L))|x|^2, and the potential starts below n V.',
@@ -48,9 +42,9 @@ export default theorem({
       tightness: { ratio: 1, on: identicalNodes() },
     },
     sharp: {
-      claim: 'error <= max((1 - eta*mu)^2, (1 - eta*L)^2, (1 + rho)/2)^k*V',
-      assumes: ['strongly-convex(mu)@each'],
       summary: 'with the exact contraction factor of a gradient step',
+      assumes: ['strongly-convex(mu)@each'],
+      claim: 'error <= max((1 - eta*mu)^2, (1 - eta*L)^2, (1 + rho)/2)^k*V',
       provenance: { derived: 'As the first claim, with the exact contraction factor of a gradient step.' },
       tightness: { ratio: 1, on: identicalNodes() },
       mutants: {
@@ -66,8 +60,8 @@ export default theorem({
       },
     },
     convex: {
-      claim: 'gradientError <= V/(eta*(2/L - eta)*k) when k >= 1',
       summary: 'the rate O(1/k) without strong convexity',
+      claim: 'gradientError <= V/(eta*(2/L - eta)*k) when k >= 1',
       provenance: {
         derived:
           'By cocoercivity, the potential of the first claim decreases by eta (2/L - eta) times the squared error of the gradients. Sum over the iterations.',
@@ -89,12 +83,21 @@ export default theorem({
       },
     },
   },
+
+  source: ['li2019nids', 'yuan2018, for exact diffusion'],
+
   proofIdea:
     'It is a gradient step on the models together with a correction, a dual variable of their agreement. In the ' +
     'right norm the step contracts the one, and gossip by $(I + W)/2$ the other. The sum shrinks by the worse of ' +
     'the two factors.',
 
   testRanges: { T: '1..40' },
+
+  notes:
+    'This is the rate of the source for a common step size: the condition number and the network enter ' +
+    'through a maximum, not a product. The left side is the optimization error plus the consensus error, ' +
+    'which equals mean_i |x_i - x*|^2. Without strong convexity the rate is O(1/k), with the same step sizes.',
+  tier: 'core',
 });
 
 function identicalNodes() {

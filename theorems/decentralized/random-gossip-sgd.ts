@@ -28,7 +28,6 @@ export default theorem({
   summary:
     'If each round removes the fraction $p$ of the consensus error in expectation, the expected mean squared gradient ' +
     'is at most $\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{n} + 4\\eta^2L^2(\\frac{\\sigma^2}{p} + \\frac{4\\zeta^2}{p^2})$',
-  source: ['wang2019matcha, for the method', 'koloskova2020, Theorem 2, for the orders'],
 
   assumes: [
     'finite-sum(n)',
@@ -49,8 +48,8 @@ export default theorem({
   claims: {
     nonconvex: {
       claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + B when k >= 1',
-      proof: { state, lemmas, ...nonconvexProof('B', DESCENT) },
       provenance: { derived: 'docs/explanation/derivations.md#random-matchings' },
+      proof: { state, lemmas, ...nonconvexProof('B', DESCENT) },
       mutants: {
         '2*Delta/(eta*k) + eta*L*sigma2/n': {
           counterexample: heterogeneous(),
@@ -60,9 +59,10 @@ export default theorem({
       },
     },
     convex: {
-      claim: 'E[meanGap] <= D^2/(2*eta*k) + B/(2*L) when k >= 1',
-      assumes: ['convex@each', 'minimizer'],
       summary: 'the mean gap on convex losses',
+      assumes: ['convex@each', 'minimizer'],
+      claim: 'E[meanGap] <= D^2/(2*eta*k) + B/(2*L) when k >= 1',
+      provenance: { derived: 'docs/explanation/derivations.md#random-matchings' },
       proof: {
         state,
         lemmas,
@@ -75,22 +75,24 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k' },
       },
-      provenance: { derived: 'docs/explanation/derivations.md#random-matchings' },
       mutants: { 'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the error floor B/(2*L)' } },
     },
     pl: {
-      claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
-      assumes: ['pl(mu)'],
       summary: 'a linear rate to a floor under the PL inequality, and hence under strong convexity',
-      proof: { state, lemmas, ...plProof('B', DESCENT) },
+      assumes: ['pl(mu)'],
+      claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',
       provenance: { derived: 'docs/explanation/derivations.md#random-matchings' },
+      proof: { state, lemmas, ...plProof('B', DESCENT) },
       mutants: { '(1 - eta*mu)^k*Delta': { counterexample: noisy(), reason: 'omits the error floor B/(2*mu)' } },
     },
   },
 
+  source: ['wang2019matcha, for the method', 'koloskova2020, Theorem 2, for the orders'],
+
   proofIdea:
     'Each round keeps the mean of the nodes, and removes the fraction $p$ of their squared disagreement in ' +
     'expectation. So the nodes stay close, and their mean follows mini-batch SGD with a small bias.',
+
   examples: noiseless(),
   testRanges: { T: '1..6' },
 

@@ -29,18 +29,12 @@ export default theorem({
   summary:
     'On time-varying directed graphs and with gradients bounded by $G$, the de-biased iterates stay within ' +
     '$\\frac{\\eta G}{\\delta}(\\frac{B}{1 - \\rho} - 1)$ of their average, in root mean square',
+
   setting:
     'Let $n$ nodes start at one point, with weights $w_i = 1$. Each takes the step $x_i - \\eta g_i$, and sends the ' +
     'result and its weight over one-way links that may change; its model is $z_i = x_i/w_i$. Let no weight fall ' +
     'below $\\delta$, and any $B$ rounds leave at most $\\rho^2 < 1$ of $\\sum_i w_i\\|z_i - \\bar x\\|^2$, for any ' +
     'values with the mean $\\bar x$.',
-  notes:
-    'The nodes update x+ = P (x - eta g) and the push-sum weights w+ = P w, from w = 1, and use z = x/w as ' +
-    'their models. Each round has its own column-stochastic matrix P, so the average of x follows the average ' +
-    'gradient. This is the consensus lemma behind decentralized/sgp-nonconvex, with our constants.',
-  source: ['assran2019', 'kempe2003, for push-sum'],
-  tier: 'core',
-
   computation: gradientPush,
   symbols: {
     ...NETWORK,
@@ -52,11 +46,14 @@ export default theorem({
       '$\\sqrt{\\frac{1}{n} \\sum_i \\|z_{i,k} - \\bar x_k\\|^2}$ root mean square distance of the models from the average iterate',
   },
   claim: 'apart <= eta*G/delta*(B/(1 - rho) - 1)',
+  scale: 'eta*G',
+
+  source: ['assran2019', 'kempe2003, for push-sum'],
   provenance: {
     derived:
       'In the norm sqrt(sum_i w_i |z_i - mean(x)|^2), every round is nonexpansive and B consecutive rounds contract by rho. A gradient step adds at most eta G sqrt(n/delta), of which the fraction rho^floor(j/B) remains after j >= 1 rounds. These fractions sum to B/(1 - rho) - 1, and removing the weights costs 1/sqrt(delta).',
   },
-  scale: 'eta*G',
+
   proofIdea:
     'Sharing out makes each new model a mean of old ones, so it never raises ' +
     '$\\frac1n\\sum_i w_i\\|z_i - \\bar x\\|^2$. A step adds at most $\\eta G/\\sqrt{\\delta}$ to its square root, ' +
@@ -75,6 +72,12 @@ export default theorem({
       reason: 'on an unbalanced graph, the uncorrected iterates are biased',
     },
   },
+
+  notes:
+    'The nodes update x+ = P (x - eta g) and the push-sum weights w+ = P w, from w = 1, and use z = x/w as ' +
+    'their models. Each round has its own column-stochastic matrix P, so the average of x follows the average ' +
+    'gradient. This is the consensus lemma behind decentralized/sgp-nonconvex, with our constants.',
+  tier: 'core',
 });
 
 /** Four nodes with constant gradients. */

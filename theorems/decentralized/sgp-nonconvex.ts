@@ -45,20 +45,13 @@ export default theorem({
   summary:
     'On time-varying directed graphs with $M$ nodes and smooth Lipschitz losses, the mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta T} + \\frac{\\eta L\\sigma^2}{M} + O(\\eta^2)$, which gives the rate $O(1/\\sqrt{MT})$',
+
   setting:
     'Let $M$ nodes share the data equally and start at one point, with weights $w_i = 1$. Each steps along an ' +
     'independent, unbiased sample of its own gradient at $z_i = x_i/w_i$, of variance at most $\\sigma^2$, and ' +
     'sends $x_i$ and $w_i$ over one-way links that may change. Let no weight fall below $\\delta$, and any $B$ ' +
     'rounds leave at most $\\rho^2 < 1$ of $\\sum_i w_i\\|z_i - \\bar x\\|^2$, for any values with the mean ' +
     '$\\bar x$.',
-  notes:
-    'The data are split equally among the nodes, which update x+ = P (x - eta g(x/w)) and w+ = P w, with column-stochastic matrices P. With a step ' +
-    'size of order sqrt(M/T), the network enters only a term O(1/T). On the exponential graph of the source ' +
-    'with M = 2^B nodes, delta = 1, rho = 0 and S = log2(M) - 1. The source bounds the dissimilarity of the ' +
-    'gradients instead of their norm, and allows delays.',
-  source: 'assran2019',
-  tier: 'core',
-
   assumes: ['finite-sum', 'smooth(L)@each', 'lipschitz(G)@each', 'bounded-below'],
   computation: gradientPush,
   parameters: { M: '1..inf' },
@@ -72,18 +65,20 @@ export default theorem({
       '$\\frac{1}{T} \\sum_{j<T} \\|\\nabla f(\\bar x_j)\\|^2$ mean squared gradient at the mean of the nodes [F^2/X^2]',
   },
   claim: 'E[squared] <= 2*Delta/(eta*T) + eta*L*sigma^2/M + (eta*L*S/delta)^2*(G^2 + sigma^2)',
+  samplingBound: '0 <= squared <= G^2',
+
+  source: 'assran2019',
   provenance: {
     derived:
       'The average of x takes SGD steps with variance sigma^2/M, whose squared bias is at most L^2 times the consensus error. By decentralized/sgp-mean-dynamics and the Minkowski inequality, that error is at most (eta S/delta)^2 (G^2 + sigma^2) in expectation. Sum the descent lemma with eta <= 1/L.',
   },
-  samplingBound: '0 <= squared <= G^2',
+
   proofIdea:
     'Mixing preserves the sum, so the mean of the nodes takes steps of SGD with the variance $\\sigma^2/M$. Its ' +
     'gradients are taken at the models $z_i$, and are wrong by $L$ times their distance from it. A step adds ' +
     '$\\eta\\sqrt{G^2 + \\sigma^2}/\\delta$ to that distance, and the rounds leave no more than $S$ such parts. Put ' +
     'that into the descent lemma.',
 
-  testRanges: { M: '1..4', T: '1..4', eta: '[0.01/L, 1/L]', sigma: '[0, 2*G]' },
   tightness: { ratio: 0.4, on: identicalNodes(1.5, 0.2, 0, 10) },
   mutants: {
     'Delta/(2*eta*T) + eta*L*sigma^2/M + (eta*L*S/delta)^2*(G^2 + sigma^2)': 'a quarter of the first term',
@@ -96,6 +91,14 @@ export default theorem({
       reason: 'omits the term of the consensus error',
     },
   },
+  testRanges: { M: '1..4', T: '1..4', eta: '[0.01/L, 1/L]', sigma: '[0, 2*G]' },
+
+  notes:
+    'The data are split equally among the nodes, which update x+ = P (x - eta g(x/w)) and w+ = P w, with column-stochastic matrices P. With a step ' +
+    'size of order sqrt(M/T), the network enters only a term O(1/T). On the exponential graph of the source ' +
+    'with M = 2^B nodes, delta = 1, rho = 0 and S = log2(M) - 1. The source bounds the dissimilarity of the ' +
+    'gradients instead of their norm, and allows delays.',
+  tier: 'core',
 });
 
 /** Two nodes with the same cosine loss, which average exactly in every round. */

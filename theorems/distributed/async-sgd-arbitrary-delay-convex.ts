@@ -9,13 +9,6 @@ export default theorem({
   summary:
     'On convex $G$-Lipschitz losses, $M$ asynchronous workers with $\\eta = \\frac{D}{G\\sqrt{MT}}$ reach a gap ' +
     'of $O(GD\\sqrt{M/T})$, whatever the delays are',
-  notes:
-    'In each iteration some worker m returns a stochastic gradient at the model z_m that it last received. ' +
-    'The order is arbitrary but independent of the noise. The claim holds for every constant step size; for ' +
-    'the one in the summary and T >= M it is at most 2 G D sqrt(M/T). The derivation covers every order, but ' +
-    'the tested ones repeat when the digits of o run out.',
-  source: 'mishchenko2022asgd',
-  tier: 'core',
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: orderedAsynchronousSgd({ m: anyOf('M') }),
@@ -28,16 +21,18 @@ export default theorem({
     G: 'bound on the root mean square of a stochastic gradient [F/X]',
   },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*G^2*(2*M - 1 + (M - 1)^2/k)/2 when k >= 1',
+
+  source: 'mishchenko2022asgd',
   provenance: {
     derived:
       'Let y_k be x_k after also applying the M - 1 pending gradients at earlier models. Then y_{k+1} = y_k - eta g(x_k), E|y_k - x_k| <= (M - 1) eta G, and E|y_0 - x*|^2 <= D^2 + ((M - 1) eta G)^2 by convexity. Each iteration therefore decreases E|y - x*|^2 by at least 2 eta E[gap] - (2 M - 1)(eta G)^2. Sum over the iterations.',
   },
+
   proofIdea:
     'Follow the point at which every gradient is applied as soon as its work begins: it takes plain steps of SGD. ' +
     'The real point lacks at most one gradient of each other worker, however old. So the two are never more than ' +
     '$M - 1$ steps apart.',
 
-  testRanges: { T: '1..18', M: '1..6', eta: '[0.02*D/G, 5*D/G]' },
   tightness: { ratio: 0.9, on: absoluteValue(1, 0.1, 10) },
   mutants: {
     'D^2/(2*eta*k) + eta*G^2/2': {
@@ -56,6 +51,14 @@ export default theorem({
       reason: 'the noise is five times the gradient, so the second moment exceeds G^2',
     },
   },
+  testRanges: { T: '1..18', M: '1..6', eta: '[0.02*D/G, 5*D/G]' },
+
+  notes:
+    'In each iteration some worker m returns a stochastic gradient at the model z_m that it last received. ' +
+    'The order is arbitrary but independent of the noise. The claim holds for every constant step size; for ' +
+    'the one in the summary and T >= M it is at most 2 G D sqrt(M/T). The derivation covers every order, but ' +
+    'the tested ones repeat when the digits of o run out.',
+  tier: 'core',
 });
 
 function absoluteValue(start: number, c: number, T: number) {

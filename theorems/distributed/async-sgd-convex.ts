@@ -8,7 +8,6 @@ export default theorem({
   summary:
     'With delays up to $\\tau$ and $\\eta \\le \\frac{1}{L(\\sqrt{2}\\tau + 1)}$, the expected gap of the ' +
     'averaged iterate is at most $\\frac{D^2}{\\eta(k + 1)} + (1 + \\sqrt{2})\\eta\\sigma^2$',
-  source: 'feyzmahdavian2023, Theorem 14',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: varyingDelaySgd({ m: delayIndex('k') }),
@@ -28,10 +27,13 @@ export default theorem({
     },
   },
 
+  source: 'feyzmahdavian2023, Theorem 14',
+
   proofIdea:
     'Expand the squared distance to the minimizer. Convexity at the delayed iterate gives the decrease of SGD, up ' +
     'to an error that depends on the last $\\tau$ steps. In the sum over the iterations each step occurs at most ' +
     '$\\tau$ times, so a step size of order $1/(L\\tau)$ absorbs these errors.',
+
   without: {
     eta: {
       counterexample: on(parabola(1, 0, { tau: 3, T: 60 }), { eta: '1/L' }),

@@ -9,7 +9,6 @@ export default theorem({
     'If a step sums $M$ gradients with delays up to $\\tau$, and $LM\\eta + 2(LM\\tau\\eta)^2 \\le 1$, the ' +
     'expected mean squared gradient is at most $\\frac{2\\Delta}{M\\eta k} + \\eta L\\sigma^2(1 + ' +
     '2LM\\tau\\eta)$',
-  source: 'lian2015, Theorem 1',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: minibatchDelaySgd,
@@ -33,10 +32,13 @@ export default theorem({
     },
   },
 
+  source: 'lian2015, Theorem 1',
+
   proofIdea:
     'A delayed gradient differs from the current gradient by at most $L$ times the length of the last $\\tau$ ' +
     'steps. The noise of these steps adds the term in $\\eta^2\\tau$. The condition on the step size lets the ' +
     'descent lemma absorb their means.',
+
   without: {
     eta: {
       counterexample: on(parabola(1, 0, { tau: 3, M: 1, T: 60 }), { eta: '1/L' }),

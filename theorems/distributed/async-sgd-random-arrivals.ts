@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'If a uniformly random one of $M$ workers arrives and $\\eta \\le \\frac{1}{4ML}$, the expected mean squared ' +
     'gradient is at most $\\frac{2\\Delta}{\\eta k} + \\eta L\\sigma^2(1 + 2\\eta LM)$',
-  source: 'dean2012, for the method',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: asynchronousSgd,
@@ -39,9 +38,9 @@ export default theorem({
       },
     },
     convex: {
-      claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2*(1 + 2*eta*L*M)/2 when k >= 1',
-      assumes: ['convex', 'minimizer'],
       summary: 'the mean gap on convex losses',
+      assumes: ['convex', 'minimizer'],
+      claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2*(1 + 2*eta*L*M)/2 when k >= 1',
       provenance: {
         derived: 'With V as in the first claim, add 2 eta L M V to the squared distance from the minimizer.',
       },
@@ -58,9 +57,9 @@ export default theorem({
       mutants: { 'D^2/(2*eta*k)': { counterexample: noisy(), reason: 'omits the noise term' } },
     },
     pl: {
-      claim: 'E[gap] <= (1 - eta*mu)^k*Delta + eta*L*sigma2*(1 + 4*eta*L*M)/(2*mu)',
-      assumes: ['pl(mu)'],
       summary: 'a linear rate to a floor under the PL inequality',
+      assumes: ['pl(mu)'],
+      claim: 'E[gap] <= (1 - eta*mu)^k*Delta + eta*L*sigma2*(1 + 4*eta*L*M)/(2*mu)',
       provenance: {
         derived: 'With V as in the first claim, gap + 2 eta L^2 M V contracts by 1 - eta mu, up to the noise.',
       },
@@ -84,6 +83,8 @@ export default theorem({
       },
     },
   },
+
+  source: 'dean2012, for the method',
 
   examples: noiseless(),
   testRanges: { T: '1..8', M: '1..3' },

@@ -8,7 +8,6 @@ export default theorem({
   summary:
     'With delays up to $\\tau$ and $\\eta \\le \\frac{1}{L(2\\tau + 1)}$, the expected squared distance to ' +
     'the minimizer is at most $e^{-\\eta\\mu k/2} D^2 + \\frac{2\\eta\\sigma^2}{\\mu}$',
-  source: 'feyzmahdavian2023, Theorem 14',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: varyingDelaySgd({ m: delayIndex('k') }),
@@ -31,10 +30,13 @@ export default theorem({
     },
   },
 
+  source: 'feyzmahdavian2023, Theorem 14',
+
   proofIdea:
     'Strong convexity contracts the squared distance to the minimizer, up to the noise and an error that depends on ' +
     'the last $\\tau$ steps. Sum with geometric weights, which vary only by a constant factor over $\\tau$ ' +
     'iterations. A step size of order $1/(L\\tau)$ then absorbs the errors.',
+
   without: {
     eta: {
       counterexample: on(parabola(1, 0, { tau: 3, T: 60 }), { eta: '1/L' }),

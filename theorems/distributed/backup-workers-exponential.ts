@@ -7,18 +7,13 @@ export default theorem({
   summary:
     'With exponential response times of mean $\\theta$, waiting for the first $N$ of $M$ workers takes ' +
     '$\\theta\\sum_{i=M-N+1}^{M} 1/i$ in expectation',
+
   setting:
     'Let a server wait for the first $N$ of $M$ workers, whose times are independent and exponential, with the mean ' +
     '$\\theta$.',
-  notes:
-    'If the response times are independent of the data, the mean of the first N gradients is unbiased and has ' +
-    'the variance of N samples.',
-  source: ['chen2016', 'folklore: order statistics of exponential times'],
-
   parameters: { M: '1..inf', N: '1..inf', theta: '(0, inf)' },
-  testRanges: { M: '1..12', N: '1..12', theta: '[0.1, 10]' },
-  when: 'N <= M',
   where: { X: '~ exponential^M', t: 'sort(theta*X)' },
+  when: 'N <= M',
   symbols: {
     M: 'number of workers',
     N: 'answers that the server waits for',
@@ -27,15 +22,17 @@ export default theorem({
     t: 'times of the answers, in their order',
   },
   claim: 'E[t_N] = theta*sum_{i=M-N+1}^{M} 1/i',
+  samplingBound: 'Var[t_N] <= theta^2*sum_{i=M-N+1}^{M} 1/i^2',
+
+  source: ['chen2016', 'folklore: order statistics of exponential times'],
   provenance: {
     derived:
       'The minimum of i independent exponential times with mean theta has mean theta/i. By memorylessness the remaining times are again exponential, so the waits for i = M, ..., M - N + 1 add up.',
   },
-  samplingBound: 'Var[t_N] <= theta^2*sum_{i=M-N+1}^{M} 1/i^2',
+
   proofIdea:
     'Exponential times have no memory. While $i$ workers are busy, the next answer takes $\\theta/i$ on average.',
 
-  examples: tenWorkers,
   mutants: {
     'theta*sum_{i=1}^{M} 1/i': { counterexample: tenWorkers, reason: 'uses the time to wait for all M workers' },
     'theta*sum_{i=1}^{N} 1/i': { counterexample: tenWorkers, reason: 'uses the time of N workers without backups' },
@@ -51,4 +48,10 @@ export default theorem({
       reason: 'uniform times with the same mean have a smaller expected maximum',
     },
   },
+  examples: tenWorkers,
+  testRanges: { M: '1..12', N: '1..12', theta: '[0.1, 10]' },
+
+  notes:
+    'If the response times are independent of the data, the mean of the first N gradients is unbiased and has ' +
+    'the variance of N samples.',
 });

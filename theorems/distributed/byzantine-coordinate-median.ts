@@ -10,14 +10,10 @@ export default theorem({
   summary:
     'With $f < n/2$ Byzantine workers, the coordinate-wise median is within $\\sigma\\sqrt{n/(n - 2f)}$ of the ' +
     'honest mean, where $\\sigma^2$ is the honest variance',
+
   setting:
     'Let $f < n/2$ of $n$ workers send whatever they like, and let the server take the median of each coordinate.',
-  notes: 'The bound does not depend on the dimension.',
-  source: 'yin2018',
-
   parameters: { d: '1..inf', n: '1..inf', f: '0..inf', x: '(-inf, inf)^(n x d)' },
-  testRanges: { d: '1..3', n: '1..23', f: '0..11', x: '[-20, 20]^(n x d)' },
-  when: '2*f < n',
   where: {
     h: 'n - f',
     mu: 'mean_{i<=h} x_i',
@@ -26,6 +22,7 @@ export default theorem({
     s_j: 'sort(c_j)',
     'm_{j<=d}': '(s_{j,floor((n + 1)/2)} + s_{j,ceil((n + 1)/2)})/2',
   },
+  when: '2*f < n',
   symbols: {
     d: 'dimension',
     n: 'number of workers',
@@ -66,9 +63,13 @@ export default theorem({
       },
     },
   },
+
+  source: 'yin2018',
+
   proofIdea:
     'At least $\\lceil n/2\\rceil - f$ honest values lie at the median or beyond it, on either side. By Cantelli’s ' +
     'inequality such a large fraction of them cannot be far from their mean.',
+
   without: {
     'a minority of attackers': {
       where: { h: 'floor(n/2)' },
@@ -76,4 +77,7 @@ export default theorem({
       reason: 'three attackers among five workers control the median',
     },
   },
+  testRanges: { d: '1..3', n: '1..23', f: '0..11', x: '[-20, 20]^(n x d)' },
+
+  notes: 'The bound does not depend on the dimension.',
 });

@@ -9,14 +9,10 @@ export default theorem({
   summary:
     'With $h$ honest and $f < h$ Byzantine workers, the geometric median is within $\\frac{2}{h - f}\\sum_i ' +
     '\\|g_i - z\\|$ of any point $z$',
+
   setting:
     'Let $h$ honest workers send $g_i$, and $f < h$ attackers any $b_j$. Let $m$ be their geometric median, or any ' +
     'other point.',
-  notes:
-    'The geometric median minimizes the sum of the distances to all vectors, so it has eps = 0. The claim ' +
-    'also covers approximate minimizers.',
-  source: ['minsker2015', 'pillutla2022'],
-
   parameters: {
     d: '1..inf',
     h: '2..inf',
@@ -26,17 +22,8 @@ export default theorem({
     m: '(-inf, inf)^d',
     z: '(-inf, inf)^d',
   },
-  testRanges: {
-    d: '1..3',
-    h: '2..8',
-    f: '1..4',
-    g: '[-3, 3]^(h x d)',
-    b: '[-100, 100]^(f x d)',
-    m: '[-10, 10]^d',
-    z: '[-3, 3]^d',
-  },
-  when: 'f < h',
   where: { eps: 'max(0, sum_i (|g_i - m| - |g_i - z|) + sum_j (|b_j - m| - |b_j - z|))' },
+  when: 'f < h',
   symbols: {
     h: 'honest workers',
     f: 'number of Byzantine workers',
@@ -47,10 +34,13 @@ export default theorem({
     eps: '$\\epsilon$ by how much the sum of all distances from m exceeds that from z [1]',
   },
   claim: '|m - z| <= (2*sum_i |g_i - z| + eps)/(h - f)',
+
+  source: ['minsker2015', 'pillutla2022'],
   provenance: {
     derived:
       'By the triangle inequality, |g_i - m| - |g_i - z| >= |m - z| - 2 |g_i - z| and |b_j - m| - |b_j - z| >= -|m - z|. Sum over all workers.',
   },
+
   proofIdea:
     'Compare the sum of distances at $m$ with that at $z$. Each honest worker adds at least ' +
     '$\\|m - z\\| - 2\\|g_i - z\\|$, each attacker takes away at most $\\|m - z\\|$. The total is at most ' +
@@ -65,4 +55,17 @@ export default theorem({
       reason: 'omits the term eps, and so claims the bound for points that are not medians',
     },
   },
+  testRanges: {
+    d: '1..3',
+    h: '2..8',
+    f: '1..4',
+    g: '[-3, 3]^(h x d)',
+    b: '[-100, 100]^(f x d)',
+    m: '[-10, 10]^d',
+    z: '[-3, 3]^d',
+  },
+
+  notes:
+    'The geometric median minimizes the sum of the distances to all vectors, so it has eps = 0. The claim ' +
+    'also covers approximate minimizers.',
 });

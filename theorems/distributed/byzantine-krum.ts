@@ -13,15 +13,11 @@ export default theorem({
   summary:
     'With $n \\ge 2f + 2$ workers, the vector that Krum selects is within $D\\sqrt{\\frac{n - f - 2}{n - 2f - ' +
     '1}}$ of an honest vector, where $D$ is the diameter of the honest vectors',
+
   setting:
     'Let $f$ of $n \\ge 2f + 2$ workers send whatever they like, and let the server pick the vector with the least ' +
     'sum of squared distances to its $n - f - 2$ nearest neighbors.',
-  notes: 'Krum selects the vector with the smallest sum of squared distances to its n - f - 2 nearest neighbors.',
-  source: 'blanchard2017',
-
   parameters: { d: '1..inf', n: '4..inf', f: '1..inf', x: '(-inf, inf)^(n x d)' },
-  testRanges: { d: '1..5', n: '4..11', f: '1..3', x: '[-5, 5]^(n x d)' },
-  when: 'n >= 2*f + 2',
   where: {
     h: 'n - f',
     D: 'max_{i<=h} max_{j<=h} |x_i - x_j|',
@@ -29,6 +25,7 @@ export default theorem({
     s_i: 'sort(q_i)',
     p: 'argmin_{i<=n} sum_{j=2}^{n-f-1} s_{i,j}',
   },
+  when: 'n >= 2*f + 2',
   symbols: {
     d: 'dimension',
     n: 'number of workers',
@@ -41,10 +38,13 @@ export default theorem({
     p: 'whom Krum picks',
   },
   claim: 'min_{i<=h} |x_p - x_i| <= D*sqrt((n - f - 2)/(n - 2*f - 1))',
+
+  source: 'blanchard2017',
   provenance: {
     derived:
       'An honest vector has a score of at most (n - f - 2) D^2. At least n - 2 f - 1 of the neighbors of a Byzantine vector are honest, so its score is at least that many times its squared distance to the nearest honest vector.',
   },
+
   proofIdea:
     'An honest vector has enough honest neighbors, so its score is at most $(n - f - 2)D^2$. Among the neighbors of ' +
     'an attacker at least $n - 2f - 1$ are honest. To win it must be near one of them.',
@@ -61,4 +61,7 @@ export default theorem({
       reason: 'with four attackers among seven workers, Krum selects an attacker',
     },
   },
+  testRanges: { d: '1..5', n: '4..11', f: '1..3', x: '[-5, 5]^(n x d)' },
+
+  notes: 'Krum selects the vector with the smallest sum of squared distances to its n - f - 2 nearest neighbors.',
 });

@@ -4,12 +4,10 @@ import { rows } from 'boundlab/math';
 export default theorem({
   title: 'Linear aggregation is not Byzantine-robust',
   summary: 'A single Byzantine worker can make any weighted mean of the gradients equal to any vector',
+
   setting:
     'Let a server add up gradients $g_i$ with the weights $w_i$, and let one more worker of weight $a > 0$, who ' +
     'knows them, send $b = (t - \\sum_i w_i g_i)/a$.',
-  notes: 'An exact value requires knowledge of the other gradients. Moving the mean arbitrarily far does not.',
-  source: 'blanchard2017, Lemma 1',
-
   parameters: {
     n: '1..inf',
     d: '1..inf',
@@ -18,7 +16,6 @@ export default theorem({
     t: '(-inf, inf)^d',
     a: '(0, inf)',
   },
-  testRanges: { n: '1..8', d: '1..4', g: '[-3, 3]^(n x d)', w: '[0.01, 1]^n', t: '[-1000, 1000]^d', a: '[0.01, 1]' },
   where: { b: '(t - sum_i w_i*g_i)/a' },
   symbols: {
     n: 'honest workers',
@@ -30,10 +27,13 @@ export default theorem({
     b: 'what it sends',
   },
   claim: 'a*b + sum_i w_i*g_i = t',
-  provenance: { published: 'blanchard2017, Lemma 1' },
   scale: '1000',
+
+  source: 'blanchard2017, Lemma 1',
+  provenance: { published: 'blanchard2017, Lemma 1' },
+
   proofIdea: 'The mean is linear in each message, so one equation gives the message that leads to $t$.',
-  examples: on({ g: rows('0; 1; 2'), w: [1, 1, 1], t: [1000], a: 1 }),
+
   mutants: {
     '|a*b + sum_i w_i*g_i| <= max_i |g_i|': 'claims that the aggregate is no longer than the longest honest gradient',
   },
@@ -43,4 +43,8 @@ export default theorem({
       reason: 'an attacker who does not know the honest gradients cannot cancel them',
     },
   },
+  examples: on({ g: rows('0; 1; 2'), w: [1, 1, 1], t: [1000], a: 1 }),
+  testRanges: { n: '1..8', d: '1..4', g: '[-3, 3]^(n x d)', w: '[0.01, 1]^n', t: '[-1000, 1000]^d', a: '[0.01, 1]' },
+
+  notes: 'An exact value requires knowledge of the other gradients. Moving the mean arbitrarily far does not.',
 });

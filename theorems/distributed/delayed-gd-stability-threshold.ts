@@ -15,24 +15,21 @@ export default theorem({
   summary:
     'On a quadratic of curvature $h$, gradient descent with delay $\\tau$ converges exactly if $0 < \\eta h < ' +
     '2\\sin\\frac{\\pi}{4\\tau + 2}$',
-  notes: 'For every eigenvalue h of the Hessian separately; the largest decides.',
-  source: ['levin1976', 'arjevani2020'],
 
   assumes: ['isotropic(h)'],
   method: delayedGradientDescent,
   parameters: { tau: '0..inf', c: '(-inf, inf)', eta: 'c*limit/h' },
-  testRanges: { tau: '0..24', c: '[-1, 2]' },
+  where: { limit: '2*sin(pi/(2*(2*tau + 1)))' },
   symbols: {
     tau: '$\\tau$ delay in steps',
     c: 'step size as a fraction of its limit',
     limit: 'largest stable step times curvature',
   },
-  where: { limit: '2*sin(pi/(2*(2*tau + 1)))' },
   claims: {
     stable: {
+      summary: 'stable exactly for steps between 0 and the limit',
       claim: 'x -> x* <=> eta*h > 0 and eta*h < limit',
       provenance: { published: 'levin1976' },
-      summary: 'stable exactly for steps between 0 and the limit',
       mutants: {
         'eta*h > 0 and eta*h < 2': 'uses the stability limit without delay',
         'eta*h > 0 and eta*h < pi/(2*tau + 1)': 'replaces the sine by its argument',
@@ -50,9 +47,9 @@ export default theorem({
       },
     },
     best: {
+      summary: 'no step size contracts faster: a factor e takes more than tau steps',
       claim: 'rate >= tau/(tau + 1) when tau >= 1',
       provenance: { conjectured: true },
-      summary: 'no step size contracts faster: a factor e takes more than tau steps',
       tightness: { ratio: 1, on: [optimalStepSize(1), optimalStepSize(5)] },
       mutants: {
         '1.02*tau/(tau + 1)': 'raises the lower bound by 2%',
@@ -60,8 +57,15 @@ export default theorem({
       },
     },
   },
+
+  source: ['levin1976', 'arjevani2020'],
+
   proofIdea:
     'The error follows $z^{\\tau + 1} - z^\\tau + \\eta h = 0$. As the step grows, the first root to reach the unit ' +
     'circle does so at the angle $\\pi/(2\\tau + 1)$.',
+
   examples: [0, 1, 2, 5, 24].flatMap((tau) => [0.999, 1, 1.001].map((c) => scalarQuadratic(tau, c))),
+  testRanges: { tau: '0..24', c: '[-1, 2]' },
+
+  notes: 'For every eigenvalue h of the Hessian separately; the largest decides.',
 });

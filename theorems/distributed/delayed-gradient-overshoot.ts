@@ -8,7 +8,6 @@ export default theorem({
   summary:
     'On a quadratic of curvature $h$, with $M$ exact gradients per step and the delay $\\tau$, the distance to the ' +
     'minimizer is $|1 - k\\eta Mh|\\,D$ for $k \\le \\tau + 1$',
-  source: 'lian2015, for the method',
 
   assumes: ['isotropic(h)', 'minimizer'],
   method: minibatchDelaySgd({ o: LONGEST_DELAYS }),
@@ -16,9 +15,12 @@ export default theorem({
   symbols: { tau: '$\\tau$ delay in steps', M: 'number of gradients in a step' },
   claim: 'dist = |1 - k*eta*M*h|*D when k <= tau + 1',
   scale: 'D',
+
+  source: 'lian2015, for the method',
   provenance: { derived: 'The first tau + 1 steps all use the gradient h (x0 - x*) at the initial point.' },
 
   proofIdea: 'Until a newer gradient arrives, the server repeats its first step, even beyond the minimizer.',
+
   mutants: { '(1 - eta*M*h)^k*D': 'uses the distance of gradient descent without delay' },
   examples: on(isotropicQuadratic({ curvature: 1, start: [1] }), { tau: 3, M: 2, eta: 0.3, T: 4 }),
   testRanges: { T: '1..6', tau: '1..5', M: '1..3' },

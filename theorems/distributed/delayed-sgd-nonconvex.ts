@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'With delay $\\tau$ and $\\eta \\le \\frac{1}{L(\\tau + 1)}$, the mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\eta L\\sigma^2(1 + \\eta L\\tau)$',
-  notes:
-    'Tuning the step size gives O(L Delta (tau + 1)/T + sigma sqrt(L Delta/T)), the rate of Stich and ' +
-    'Karimireddy: the delay affects only the higher-order term. The constants are ours.',
-  source: ['stich2020', 'agarwal2011'],
-  tier: 'core',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: delayedGradientDescent,
@@ -19,16 +14,18 @@ export default theorem({
   where: ['0 < eta <= 1/(L*(tau + 1))'],
   symbols: { tau: '$\\tau$ delay in steps' },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau) when k >= 1',
+
+  source: ['stich2020', 'agarwal2011'],
   provenance: {
     derived:
       'Let a_k = E|∇f(x_{k-tau})|^2. The descent lemma gives E f(x_{k+1}) <= E f(x_k) - eta/2 (E|∇f(x_k)|^2 + (1 - eta L) a_k - L^2 E|x_k - x_{k-tau}|^2) + eta^2 L sigma^2/2. The gradients of the last tau steps do not depend on their noise, so E|x_k - x_{k-tau}|^2 <= eta^2 tau (a_{k-tau} + ... + a_{k-1} + sigma^2). In the sum over k the a_k drop out, because (eta L tau)^2 <= 1 - eta L.',
   },
+
   proofIdea:
     'The descent lemma loses the squared difference of the fresh and the late gradient, at most $L^2$ times the ' +
     'squared way of $\\tau$ steps. Short steps pay for the part of it that gradients make. The noise of these steps ' +
     'is independent, and adds $\\tau\\eta^2\\sigma^2$.',
 
-  testRanges: { T: '1..40', tau: '0..6' },
   tightness: { ratio: 1, on: on(parabola(1, 0, 1, 1), exact()) },
   mutants: {
     'Delta/(eta*k) + eta*L*sigma2*(1 + eta*L*tau)': 'half of the first term',
@@ -41,13 +38,19 @@ export default theorem({
       reason: 'omits the error floor',
     },
   },
-  examples: on(parabola(1, 3, 0.5, 40), exact()),
   without: {
     eta: {
       counterexample: on(parabola(1, 3, 1.9, 100), exact()),
       reason: 'with 1.9 times the largest admissible step size, the delayed updates diverge',
     },
   },
+  examples: on(parabola(1, 3, 0.5, 40), exact()),
+  testRanges: { T: '1..40', tau: '0..6' },
+
+  notes:
+    'Tuning the step size gives O(L Delta (tau + 1)/T + sigma sqrt(L Delta/T)), the rate of Stich and ' +
+    'Karimireddy: the delay affects only the higher-order term. The constants are ours.',
+  tier: 'core',
 });
 
 function parabola(start: number, tau: number, h: number, T: number) {

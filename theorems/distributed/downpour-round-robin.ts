@@ -7,13 +7,14 @@ export default theorem({
   summary:
     'With $M$ workers and $\\eta \\le \\frac{1}{(2M - 1)L}$, the expected gap converges like $(1 - \\eta\\mu)^k$ ' +
     'to a noise floor of at most $\\frac{3\\eta L\\sigma^2}{4\\mu}$',
-  source: ['dean2012, for the method', 'stich2020'],
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: roundRobinSgd,
   where: ['M ∈ ℕ', '0 < eta <= 1/((2*M - 1)*L)'],
   symbols: { M: 'number of workers' },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + (1 + eta*L*(M - 1))*eta*L*sigma2/(2*mu)',
+
+  source: ['dean2012, for the method', 'stich2020'],
   provenance: {
     derived:
       'Apply the PL inequality to the one-step bound of distributed/delayed-sgd-nonconvex with tau = M - 1, and sum with the weights (1 - eta mu)^(-k). These vary by at most a factor 2 over tau steps, and 2 (eta L tau)^2 <= 1 - eta L, so the delayed gradients drop out.',
@@ -24,6 +25,7 @@ export default theorem({
     'Their noise is independent of their gradients, and adds $(M - 1)\\eta^2\\sigma^2$ to it. Weight the iterations ' +
     'by powers of $1 - \\eta\\mu$, which change by less than a factor 2 in a round, so that the decrease from each ' +
     'delayed gradient absorbs its share of these distances. Then apply the PL inequality.',
+
   tightness: { ratio: 1, on: noisy(1, 1) },
   mutants: {
     '(1 - eta*mu)^k*Delta': 'omits the noise floor',

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'On a quadratic with independent noise at $p$ workers, and for fixed $\\alpha$ and $\\beta$, the stationary ' +
     'variance of the center is proportional to $1/p$',
-  notes:
-    'The formula is the limit of the variance in the source, for one direction of curvature h and noise of ' +
-    'variance 1. It tends to 0 with beta, because a slow center averages over time.',
-  source: 'zhang2015',
-  tier: 'core',
 
   assumes: ['isotropic(h)'],
   method: easgd({ al: 'alpha', be: 'beta' }),
@@ -38,8 +33,8 @@ export default theorem({
       },
     },
     steadier: {
-      claim: 'Var[x] <= Var[x_i] when beta <= 1',
       summary: 'for beta <= 1, the center has a smaller variance than each worker',
+      claim: 'Var[x] <= Var[x_i] when beta <= 1',
       provenance: { conjectured: true },
       mutants: {
         'Var[x_i]/p': {
@@ -49,13 +44,21 @@ export default theorem({
       },
     },
   },
+
+  source: 'zhang2015',
+
   proofIdea:
     'Put the mean of the workers out of the two recursions. The center then follows an autoregression of order two, ' +
     'with noise of the variance $\\beta^2\\eta^2/p$. At rest, its variance and two covariances solve three linear ' +
     'equations.',
 
-  testRanges: { p: '1..6', alpha: '[0.01, 0.4]', beta: '[0.01, 1.9]', eta: '[0.05/h, 1.5/h]' },
   examples: on(scalarQuadratic(), { p: 4, eta: '0.2/h', alpha: 0.05, beta: 0.2 }),
+  testRanges: { p: '1..6', alpha: '[0.01, 0.4]', beta: '[0.01, 1.9]', eta: '[0.05/h, 1.5/h]' },
+
+  notes:
+    'The formula is the limit of the variance in the source, for one direction of curvature h and noise of ' +
+    'variance 1. It tends to 0 with beta, because a slow center averages over time.',
+  tier: 'core',
 });
 
 function scalarQuadratic() {

@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'For $\\eta \\le (1 - \\alpha)/L$, the expected mean gap of the center is at most $\\frac{(1 + ' +
     '\\alpha/\\beta)D^2}{2\\eta k} + \\frac{\\Delta}{\\beta k} + \\frac{\\eta\\sigma^2}{2}$',
-  source: 'zhang2015, for the method',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: easgd({ al: 'alpha', be: 'beta' }),
@@ -18,6 +17,8 @@ export default theorem({
     beta: '$\\beta$ moving rate of the center',
   },
   claim: 'E[meanGap] <= (1 + alpha/beta)*D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2 when k >= 1',
+
+  source: 'zhang2015, for the method',
   provenance: {
     derived:
       'A worker moves to a convex combination of the center and an SGD step of size eta/(1 - alpha). So mean_i |x_i - x*|^2 + alpha/beta |x - x*|^2 falls in expectation by at least 2 eta a - eta^2 sigma^2, where a is the mean gap of the workers. By convexity, the center has gap+ <= (1 - beta) gap + beta a. Sum both inequalities.',
@@ -38,6 +39,7 @@ export default theorem({
     },
     conclusion: { scale: '2*eta*k', 'bounded-below(x)': '2*eta/beta' },
   },
+
   mutants: {
     'D^2/(2*eta*k) + Delta/(beta*k) + eta*sigma2/2': {
       counterexample: on(noiseless(), { alpha: 0.8, beta: 0.1, eta: 0.1, T: 60 }),

@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'On a strongly convex quadratic, the time average of the center satisfies $\\mathbb{E}\\|\\nabla f\\|^2 \\le ' +
     '(\\sigma/\\sqrt{pk} + C/k)^2$',
-  notes:
-    'The source shows that this average is asymptotically normal, with the covariance of the mean of all p k ' +
-    'samples. The claim is a finite-time form of that limit. With Gaussian noise, no unbiased estimator has a ' +
-    'smaller leading term.',
-  source: ['zhang2015', 'polyak1992'],
-  tier: 'core',
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: easgd({ al: 'alpha', be: 'beta' }),
@@ -26,13 +20,15 @@ export default theorem({
     C: 'constant of the transient term [F/X]',
   },
   claim: 'E[|∇f(mean_{j<k} x_j)|^2] <= (sqrt(sigma2/(p*k)) + C/k)^2 when k >= 1',
+
+  source: ['zhang2015', 'polyak1992'],
   provenance: { derived: 'docs/explanation/derivations.md#averaging-the-center-of-easgd' },
+
   proofIdea:
     'Added up over time, the pulls between workers and center cancel. The remaining equation states that the ' +
     'gradient at the mean of the centers is minus the mean of all noise, up to the ways of center and workers over ' +
     '$k$. These stay within $R$.',
 
-  testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.9]' },
   tightness: { ratio: 0.7, on: longNoisyRun() },
   mutants: {
     '(sqrt(sigma2/k)/p + C/k)^2': {
@@ -48,6 +44,13 @@ export default theorem({
     eta: '(1 - alpha)/L',
     T: 20,
   }),
+  testRanges: { T: '1..30', p: '1..4', alpha: '[0.01, 0.9]' },
+
+  notes:
+    'The source shows that this average is asymptotically normal, with the covariance of the mean of all p k ' +
+    'samples. The claim is a finite-time form of that limit. With Gaussian noise, no unbiased estimator has a ' +
+    'smaller leading term.',
+  tier: 'core',
 });
 
 function longNoisyRun() {

@@ -9,9 +9,6 @@ export default theorem({
   summary:
     'On a quadratic of curvature $h$, round-robin EASGD is stable for any number of workers if $\\eta h < 2$ ' +
     'and $\\alpha \\le \\frac{4 - 2\\eta h}{4 - \\eta h}$',
-  notes: 'The condition makes the update of each single worker a nonexpansive symmetric map.',
-  source: 'zhang2015',
-  tier: 'core',
 
   assumes: ['isotropic(h)'],
   method: roundRobinEasgd({ al: 'alpha' }),
@@ -33,8 +30,8 @@ export default theorem({
       },
     },
     needed: {
-      claim: 'x -> x* <=> alpha < limit when mod(p, 2) == 1',
       summary: 'for an odd number of workers the condition is also necessary',
+      claim: 'x -> x* <=> alpha < limit when mod(p, 2) == 1',
       provenance: { conjectured: true },
       mutants: {
         'when mod(p, 2) == 0': {
@@ -44,18 +41,24 @@ export default theorem({
       },
     },
     boundary: {
-      claim: 'alpha <= limit when rate < 0.999 and mod(p, 2) == 1',
       summary: 'the second claim as a bound on the moving rate of a method that converges',
+      claim: 'alpha <= limit when rate < 0.999 and mod(p, 2) == 1',
       provenance: { conjectured: true },
       mutants: { 'limit/2': { counterexample: scalarQuadratic(3, 1, 0.9), reason: 'halves the region of stability' } },
     },
   },
+
+  source: 'zhang2015',
+
   proofIdea:
     'A turn is a symmetric map of one worker and the center, and leaves the others alone. Up to the limit its ' +
     'eigenvalues lie in $[-1, 1]$, so no product of turns stretches anything.',
 
-  testRanges: { p: '1..9', alpha: '[0.01*limit, 2*limit]' },
   examples: [scalarQuadratic(3, 1, 0.999), scalarQuadratic(3, 1, 1.003), scalarQuadratic(3, 1, 0.9)],
+  testRanges: { p: '1..9', alpha: '[0.01*limit, 2*limit]' },
+
+  notes: 'The condition makes the update of each single worker a nonexpansive symmetric map.',
+  tier: 'core',
 });
 
 function scalarQuadratic(p: number, c: number, a: number) {

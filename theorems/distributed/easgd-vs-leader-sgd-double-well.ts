@@ -5,18 +5,10 @@ export default theorem({
   summary:
     'For $f(x) = (x^2 - 1)^2/4$ and a coupling $\\rho < 2/3$, the EASGD objective of two workers has a local ' +
     'minimum whose center is the local maximum of $f$',
+
   setting:
     'Let two workers $u$ and $v$ on $(x^2 - 1)^2/4$ be tied to a center $c$ by springs. The left side is the sum of ' +
     'their losses and of the springs’ energy.',
-  notes:
-    'The example and the threshold 2/3 are from the thesis of Zhang. Teng et al. propose Leader SGD against such ' +
-    'minima; here its second worker can be trapped only for rho <= 1/4. ' +
-    'EASGD minimizes F, the losses of the workers u and v plus their quadratic coupling ' +
-    'to the center c. The bound is attained at u = -v = sqrt(1 - rho) and c = 0, which is interior to the ' +
-    'region of the claim if rho < 2/3.',
-  source: ['zhang2016, for the example', 'zhang2015, for the method', 'teng2019'],
-  tier: 'core',
-
   parameters: { rho: '(0, inf)', u: '(-inf, inf)', v: '(-inf, inf)', c: '(-inf, inf)' },
   where: { F: '((u^2 - 1)^2 + (v^2 - 1)^2)/4 + rho/2*((u - c)^2 + (v - c)^2)', g: 'v*(v^2 - 1) + rho*(v - 1)' },
   symbols: {
@@ -46,8 +38,8 @@ export default theorem({
       },
     },
     free: {
-      claim: 'g*(v - 1) >= (rho - 1/4)*(v - 1)^2',
       summary: 'for rho > 1/4, a leader at a minimum attracts the other worker from everywhere',
+      claim: 'g*(v - 1) >= (rho - 1/4)*(v - 1)^2',
       provenance: { derived: 'g (v - 1) = (v - 1)^2 (v (v + 1) + rho), and v (v + 1) >= -1/4.' },
       tightness: { ratio: 1, on: on({ rho: 0.5, u: 1, v: -0.5, c: 0 }) },
       mutants: {
@@ -58,9 +50,20 @@ export default theorem({
       },
     },
   },
+
+  source: ['zhang2016, for the example', 'zhang2015, for the method', 'teng2019'],
+
   proofIdea:
     'Write $m$ for the mean of the workers and $w$ for half their distance. Then $F - \\rho + \\rho^2/2$ is ' +
     '$(w^2 - 1 + \\rho)^2/2 + m^4/2 + (3w^2 - 1)m^2 + \\rho(c - m)^2$. No term is negative while $3w^2 \\ge 1$.',
 
   testRanges: { rho: '[0.01, 1]', u: '[-2, 2]', v: '[-2, 2]', c: '[-2, 2]' },
+
+  notes:
+    'The example and the threshold 2/3 are from the thesis of Zhang. Teng et al. propose Leader SGD against such ' +
+    'minima; here its second worker can be trapped only for rho <= 1/4. ' +
+    'EASGD minimizes F, the losses of the workers u and v plus their quadratic coupling ' +
+    'to the center c. The bound is attained at u = -v = sqrt(1 - rho) and c = 0, which is interior to the ' +
+    'region of the claim if rho < 2/3.',
+  tier: 'core',
 });

@@ -15,11 +15,6 @@ export default theorem({
   summary:
     'On strongly convex losses with exact gradients, FedAvg with $H$ local steps converges linearly to within ' +
     '$O(\\eta(H - 1))$ of the minimizer',
-  notes:
-    'Full participation, exact gradients. There is no drift with one local step, on quadratics with one Hessian, or with a common ' +
-    'minimizer. Where workers have the Hessians A_i, the limit is the mean of their minimizers weighted by ' +
-    'I - (I - eta A_i)^H, and the optimum that weighted by A_i.',
-  source: ['charles2021, for quadratics', 'karimireddy2020, for the drift'],
 
   assumes: [
     'finite-sum(n)',
@@ -30,7 +25,6 @@ export default theorem({
   ],
   method: fedAvg,
   parameters: { H: '1..inf', h: '(0, 1]', eta: 'h/L' },
-  testRanges: { T: '1..10', H: '1..8' },
   where: { q: '(1 - eta*mu)^H', drift: 'eta^2*H*(H - 1)*(L - mu)*sqrt(sigma2)/4' },
   symbols: {
     H: 'number of local steps per round',
@@ -51,18 +45,28 @@ export default theorem({
       },
     },
     settles: {
+      summary: 'rounds contract, so there is one fixed point',
       claim: 'moved <= q*moved_{k-1} when k >= 2',
       provenance: {
         derived:
           'A round is a mean of compositions of H maps that contract by 1 - eta mu. Apply it to two consecutive iterates.',
       },
-      summary: 'rounds contract, so there is one fixed point',
       mutants: { 'q^2*moved_{k-1}': 'squares the contraction factor' },
     },
   },
+
+  source: ['charles2021, for quadratics', 'karimireddy2020, for the drift'],
+
   proofIdea:
     'Each local step is a contraction, and so is the mean of $H$ of them. From the optimum, $t$ steps take a worker ' +
     'at most $t\\eta$ times its gradient there. These gradients cancel on average, and only the spread of the ' +
     'curvatures, $(L - \\mu)/2$, turns that way into a drift.',
+
   examples: twoClients(1, 0, 3, 10),
+  testRanges: { T: '1..10', H: '1..8' },
+
+  notes:
+    'Full participation, exact gradients. There is no drift with one local step, on quadratics with one Hessian, or with a common ' +
+    'minimizer. Where workers have the Hessians A_i, the limit is the mean of their minimizers weighted by ' +
+    'I - (I - eta A_i)^H, and the optimum that weighted by A_i.',
 });

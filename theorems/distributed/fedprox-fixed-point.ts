@@ -19,10 +19,6 @@ export default theorem({
   summary:
     'With exact proximal steps of weight $\\rho$, FedProx converges like $(\\frac{\\rho}{\\rho + \\mu})^k$ to ' +
     'within $\\frac{(L - \\mu)\\sigma_*}{\\mu(2\\rho + L + \\mu)}$ of the minimizer',
-  notes:
-    'A larger rho reduces the bias and slows the convergence. There is no bias on quadratics with a common ' +
-    'Hessian, or with a common minimizer.',
-  source: 'li2020fedprox, for the method',
 
   assumes: [
     'finite-sum(n)',
@@ -33,7 +29,6 @@ export default theorem({
   ],
   method: fedProx,
   parameters: { p: '[0.1, 100]', rho: 'p*L' },
-  testRanges: { T: '1..10' },
   where: { q: 'rho/(rho + mu)', bias: '(L - mu)*sqrt(sigma2)/(mu*(2*rho + L + mu))' },
   symbols: {
     rho: '$\\rho$ pull towards the shared model [F/X^2]',
@@ -59,14 +54,23 @@ export default theorem({
       mutants: { 'q^k*D': 'omits the bias, and so claims convergence to the minimizer' },
     },
     settles: {
+      summary: 'rounds contract, so there is one fixed point',
       claim: 'moved <= q*moved_{k-1} when k >= 2',
       provenance: { conjectured: true },
-      summary: 'rounds contract, so there is one fixed point',
       mutants: { 'q^2*moved_{k-1}': { counterexample: twoClients(0.1, 3), reason: 'squares the contraction factor' } },
     },
   },
+
+  source: 'li2020fedprox, for the method',
+
   proofIdea:
     'A proximal step on a strongly convex loss is a contraction, and so is a mean of them. From the optimum, a ' +
     'worker moves by at most its gradient there over $\\rho + \\mu$. These gradients cancel on average, and only ' +
     'the spread of the curvatures, $(L - \\mu)/2$, turns that way into a drift.',
+
+  testRanges: { T: '1..10' },
+
+  notes:
+    'A larger rho reduces the bias and slows the convergence. There is no bias on quadratics with a common ' +
+    'Hessian, or with a common minimizer.',
 });

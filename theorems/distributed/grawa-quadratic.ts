@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'On a strongly convex quadratic, the center of gradient-weighted averaging satisfies $\\mathbb{E}\\|\\nabla ' +
     'f(x_k)\\|^2 \\le (1 - \\eta\\mu)^{2k}\\|\\nabla f(x_0)\\|^2 + \\frac{\\eta L^2\\sigma^2}{\\mu(2 - \\eta\\mu)}$',
-  notes:
-    'The center weights each worker by the inverse norm of its exact gradient. The method is from the source; ' +
-    'the bound is ours, and shows no gain from several workers.',
-  source: 'dimlioglu2024, for the method',
-  tier: 'core',
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: grawaAtCenter,
@@ -35,8 +30,8 @@ export default theorem({
       },
     },
     center: {
-      claim: '|∇f(x)| <= 1/mean_i (1/|∇f(x_i)|)',
       summary: 'the gradient norm of the center is at most the harmonic mean of those of the workers',
+      claim: '|∇f(x)| <= 1/mean_i (1/|∇f(x_i)|)',
       provenance: {
         derived:
           'The gradient is an affine function, so its value at the center is the weighted mean of those of the workers. Apply the triangle inequality.',
@@ -51,6 +46,9 @@ export default theorem({
       },
     },
   },
+
+  source: 'dimlioglu2024, for the method',
+
   proofIdea:
     'On a quadratic the gradient at a mean is the mean of the gradients. With these weights all terms are equally ' +
     'long, so the center’s is at most their harmonic mean, and so at most their root mean square. A step keeps at ' +
@@ -58,6 +56,11 @@ export default theorem({
     'square shrinks by $(1 - \\eta\\mu)^2$, and noise adds $\\eta^2L^2\\sigma^2$.',
 
   testRanges: { T: '1..3', p: '1..3', alpha: '[0, 0.9]', eta: '[0.01*(1 - alpha)/L, 0.99*(1 - alpha)/L]' },
+
+  notes:
+    'The center weights each worker by the inverse norm of its exact gradient. The method is from the source; ' +
+    'the bound is ours, and shows no gain from several workers.',
+  tier: 'core',
 });
 
 function parabola() {

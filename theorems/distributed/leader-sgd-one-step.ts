@@ -7,7 +7,6 @@ export default theorem({
     'For $\\eta \\le \\frac{1}{2L}$ and $\\eta\\lambda \\le \\frac{\\mu}{2L}$, a step toward a leader $z$ satisfies ' +
     '$\\mathbb{E}[f(x^+)] - f^* \\le (1 - \\eta\\mu)(f(x) - f^*) - \\eta\\lambda(f(x) - f(z)) + ' +
     '\\frac{\\eta^2L\\sigma^2}{2}$',
-  source: ['teng2019', 'he2024, for two leaders'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['z0 = x0 - b/L*∇f(x0)', 'z+ = z', 'x+ = x - eta*(g(x) + lambda*(x - z))'],
@@ -34,8 +33,8 @@ export default theorem({
       tightness: { ratio: 0.97, on: parabola(0, 0.02, 1) },
     },
     unrolled: {
-      claim: 'E[gap] <= q^k*Delta + (1 - q^k)*(lambda*(f(z) - f*) + eta*L*sigma2/2)/(mu + lambda)',
       summary: 'a fixed leader improves the rate, and adds its own gap to the floor',
+      claim: 'E[gap] <= q^k*Delta + (1 - q^k)*(lambda*(f(z) - f*) + eta*L*sigma2/2)/(mu + lambda)',
       provenance: { derived: 'Unroll the first claim for a fixed leader.' },
       tightness: { ratio: 0.97, on: parabola(0, 0.02, 1) },
       mutants: {
@@ -51,11 +50,14 @@ export default theorem({
     },
   },
 
+  source: ['teng2019', 'he2024, for two leaders'],
+
   proofIdea:
     'Insert the step into the descent lemma. By strong convexity, the directional derivative toward the leader is ' +
     'at most $f(z) - f(x)$ minus a squared distance, which absorbs the square of the pull. So a step multiplies the ' +
     'gap by $q$, and adds $\\eta\\lambda$ times the gap of the leader and $\\eta^2L\\sigma^2/2$. Sum the geometric ' +
     'series.',
+
   without: {
     lambda: {
       counterexample: parabola(1, 0.2, 4),

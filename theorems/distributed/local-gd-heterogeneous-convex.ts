@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'With $H$ local steps and $\\eta \\le \\frac{1}{4LH}$, the averaged iterate satisfies $f(\\bar x_T) - f^* \\le ' +
     '\\frac{2D^2}{\\eta T} + 24\\eta^2\\sigma_*^2H^2L$',
-  notes:
-    'Heterogeneity enters only through the local gradients at the minimizer. The claims are stated at the ' +
-    'communication rounds.',
-  source: 'khaled2019, Theorem 1',
-  tier: 'core',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
   method: localGradientDescent,
@@ -30,8 +25,8 @@ export default theorem({
       },
     },
     sharp: {
-      claim: 'meanGap <= D^2/(2*eta*k) + drift when k >= 1 and mod(k, H) == 0',
       summary: 'smaller constants, for step sizes up to 1/(L H); the drift vanishes for H = 1',
+      claim: 'meanGap <= D^2/(2*eta*k) + drift when k >= 1 and mod(k, H) == 0',
       provenance: { conjectured: 'the constants' },
       tightness: { ratio: 1, on: identicalClients(1) },
       mutants: {
@@ -44,13 +39,14 @@ export default theorem({
       },
     },
   },
+
+  source: 'khaled2019, Theorem 1',
+
   proofIdea:
     'The mean model takes gradient steps, which lose $L$ times the squared distance of the workers from it. After ' +
     '$j$ local steps that distance is about $j$ steps along their gradients at the optimum; cocoercivity pays for ' +
     'how these change. The mean of $j^2$ over a round gives the floor.',
 
-  testRanges: { T: '1..60', H: '1..8' },
-  examples: on(identicalClients(0.25), { T: 40 }),
   without: {
     eta: {
       counterexample: identicalClients(1.1),
@@ -61,6 +57,13 @@ export default theorem({
       reason: 'assumes that the local gradients vanish at the minimizer, which removes the drift term',
     },
   },
+  examples: on(identicalClients(0.25), { T: 40 }),
+  testRanges: { T: '1..60', H: '1..8' },
+
+  notes:
+    'Heterogeneity enters only through the local gradients at the minimizer. The claims are stated at the ' +
+    'communication rounds.',
+  tier: 'core',
 });
 
 /** Two quadratics with curvatures 1 and 1/10 and different minimizers, started at the optimum. */

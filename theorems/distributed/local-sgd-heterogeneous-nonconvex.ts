@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'With $H$ local steps and $\\eta L(H - 1) \\le 1/2$, the mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{n} + 8\\eta^2L^2(H - 1)(\\sigma^2 + (H - 1)\\zeta^2)$',
-  notes:
-    'This is the bound of Koloskova et al. for periodic averaging, with explicit constants. With a step size ' +
-    'of order sqrt(n/T), up to T^(1/4)/n^(3/4) local steps keep the rate O(1/sqrt(n T)), as Yu et al. showed ' +
-    'for bounded gradients.',
-  source: ['koloskova2020', 'yu2019'],
-  tier: 'core',
 
   assumes: [
     'finite-sum(n)',
@@ -53,8 +47,8 @@ export default theorem({
       },
     },
     sharp: {
-      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + drift when k >= 1',
       summary: 'a sharper bound, for any number of local steps',
+      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/n + drift when k >= 1',
       provenance: {
         derived:
           'Let a_t be the root mean square distance of the workers from their mean, t steps after a round. Then a_t <= eta sqrt(H - 1) sigma + eta sum_{s<t} (L a_s + zeta), so (L a_t)^2 <= drift by Gronwall’s inequality. The mean takes SGD steps with variance sigma^2/n and squared bias at most (L a_t)^2. Sum the descent lemma.',
@@ -82,13 +76,22 @@ export default theorem({
       },
     },
   },
+
+  source: ['koloskova2020', 'yu2019'],
+
   proofIdea:
     'The mean model takes steps of SGD, with an error of $L$ times the distance of the workers from it. Noise and ' +
     'different data add to that distance, and each local step stretches it by at most $1 + \\eta L$. A round sets ' +
     'it to 0.',
 
-  testRanges: { T: '1..20', H: '1..8' },
   examples: on(bowls(3, [1, -1]), noiseless(), { eta: '0.1/L', H: 2, T: 40 }),
+  testRanges: { T: '1..20', H: '1..8' },
+
+  notes:
+    'This is the bound of Koloskova et al. for periodic averaging, with explicit constants. With a step size ' +
+    'of order sqrt(n/T), up to T^(1/4)/n^(3/4) local steps keep the rate O(1/sqrt(n T)), as Yu et al. showed ' +
+    'for bounded gradients.',
+  tier: 'core',
 });
 
 /** Proves the first claim from a bound on the spread of the workers, and the multipliers for that bound. */

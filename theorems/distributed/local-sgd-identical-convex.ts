@@ -27,7 +27,6 @@ export default theorem({
   summary:
     'With $M$ workers, $H$ local steps and $\\eta \\le \\frac{1}{4L}$, $\\mathbb{E}[f(\\bar x_T)] - f^* \\le ' +
     '\\frac{2D^2}{\\eta T} + \\frac{2\\eta\\sigma^2}{M} + 4\\eta^2L\\sigma^2(H - 1)$',
-  source: 'khaled2020',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
@@ -51,8 +50,8 @@ export default theorem({
       mutants: { '2*D^2/(eta*k)': { counterexample: parabola(0, 0.25, 4, 1), reason: 'omits both noise terms' } },
     },
     sharp: {
-      claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) + drift when k >= 1',
       summary: 'smaller constants, for step sizes up to 1/L',
+      claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/(2*M) + drift when k >= 1',
       provenance: {
         derived:
           'Let V be the mean squared distance of the workers from their mean x, and m their mean gradient. Smooth convexity gives mean_i <∇f(x_i), x - x*> >= gap + |m|^2/(2 L) - L V/2, so a step decreases E|x - x*|^2 by at least 2 eta gap - eta L V - eta^2 sigma^2/M. Gradient steps are nonexpansive, so j steps after a round E[V] <= (1 - 1/M) eta^2 sigma^2 j, and j is at most (H - 1)/2 on average.',
@@ -98,10 +97,13 @@ export default theorem({
     },
   },
 
+  source: 'khaled2020',
+
   proofIdea:
     'The average iterate takes SGD steps with the variance $\\sigma^2/M$, up to an error of $L$ times the mean ' +
     'squared distance of the workers from it. Short gradient steps on a convex loss are nonexpansive. So only the ' +
     'noise since the last synchronization separates the workers.',
+
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { eta: '1/L', H: 1, M: 1, T: 400 }),

@@ -15,7 +15,6 @@ export default theorem({
   summary:
     'With $M$ workers, $H$ local steps and $\\eta \\le \\frac{1}{LH}$, the mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{M} + \\eta^2L^2\\sigma^2(H - 1)$',
-  source: ['wang2021cooperative', 'yu2019'],
 
   assumes: ['smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
@@ -28,8 +27,8 @@ export default theorem({
   },
   claims: {
     published: {
-      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + (eta*L)^2*sigma2*(H - 1) when k >= 1',
       assumes: ['bounded-below'],
+      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + (eta*L)^2*sigma2*(H - 1) when k >= 1',
       provenance: { published: 'wang2021cooperative, Corollary 2', versionRead: 'JMLR 22' },
       proof: {
         each: ['mod(k, H)'],
@@ -55,9 +54,9 @@ export default theorem({
       },
     },
     rate: {
-      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + drift when k >= 1',
-      assumes: ['bounded-below'],
       summary: 'the last term has a factor 1 - 1/M',
+      assumes: ['bounded-below'],
+      claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) + eta*L*sigma2/M + drift when k >= 1',
       provenance: {
         derived:
           'By the descent lemma, E f(x+) <= E f(x) - eta/2 (|∇f(x)|^2 + (1 - eta L) a - L^2 V) + eta^2 L sigma^2/(2 M), where a is the mean squared gradient of the workers and V their mean squared distance from x. After j local steps, V <= 2 eta^2 j ((1 - 1/M) sigma^2 + the sum of a over these steps). In the sum over a round the a drop out, because (eta L)^2 H (H - 1) <= 1 - eta L.',
@@ -90,8 +89,8 @@ export default theorem({
       },
     },
     apart: {
-      claim: 'E[dispersion] <= (1 - 1/M)*eta^2*sigma2*(q^mod(k, H) - 1)/(q - 1) when M >= 2 and mod(k, H) >= 1',
       summary: 'the dispersion of the workers within a round',
+      claim: 'E[dispersion] <= (1 - 1/M)*eta^2*sigma2*(q^mod(k, H) - 1)/(q - 1) when M >= 2 and mod(k, H) >= 1',
       provenance: {
         derived:
           'A gradient step stretches distances by at most 1 + eta L, and the independent noise adds (1 - 1/M) eta^2 sigma^2. Unroll this from the last round.',
@@ -106,10 +105,13 @@ export default theorem({
     },
   },
 
+  source: ['wang2021cooperative', 'yu2019'],
+
   proofIdea:
     'The average iterate takes SGD steps, with a gradient error of $L$ times the distance of the workers from it. A ' +
     'step multiplies that distance by at most $1 + \\eta L$, and adds $(1 - 1/M)\\eta^2\\sigma^2$ to its square. ' +
     'For $\\eta L H \\le 1$, the mean of the square over a round is at most $H - 1$ times this increment.',
+
   testRanges: { T: '1..4', H: '1..8', M: '1..3' },
 
   notes:

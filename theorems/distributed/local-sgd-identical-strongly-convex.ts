@@ -20,19 +20,17 @@ export default theorem({
   summary:
     'With $M$ workers and $H$ local steps, the expected squared distance converges linearly to ' +
     '$O(\\frac{\\eta\\sigma^2}{\\mu M} + \\frac{\\eta^2L\\sigma^2(H - 1)}{\\mu})$',
-  source: 'khaled2020',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
   parameters: { h: '(0, 1]', eta: 'h/L', H: '1..inf', M: '1..inf' },
-  testRanges: { T: '1..20', H: '1..8', M: '1..4' },
+  where: { m: 'mu*(2 - mu/L)', q: '1 - eta*m' },
   symbols: {
     M: 'number of workers',
     H: 'number of local steps per round',
     q: 'contraction of a step',
     m: 'strong convexity, times a factor between 1 and 2 [F/X^2]',
   },
-  where: { m: 'mu*(2 - mu/L)', q: '1 - eta*m' },
   claims: {
     error: {
       claim: 'E[distSquared] <= q^k*D^2 + (1 - q^k)*eta*sigma2/m*(1/M + eta*L*(H - 1)*(1 - 1/M))',
@@ -62,13 +60,18 @@ export default theorem({
       },
     },
     rounds: {
+      summary: 'rounds of communication',
       claim: 'rounds = floor(k/H)',
       provenance: { derived: 'The workers communicate after every H-th step.' },
-      summary: 'rounds of communication',
       mutants: { k: 'claims one communication round per iteration' },
     },
   },
+
+  source: 'khaled2020',
+
   proofIdea:
     'The mean model takes contracting steps with an $M$-th of the variance, which lose $L$ times the squared ' +
     'distance of the workers from it. Gradient steps never part them. So only the noise since the last round does.',
+
+  testRanges: { T: '1..20', H: '1..8', M: '1..4' },
 });

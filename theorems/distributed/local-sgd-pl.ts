@@ -8,13 +8,14 @@ export default theorem({
   summary:
     'With $M$ workers, $H$ local steps and $\\eta \\le \\frac{1}{2LH}$, the expected gap falls like $(1 - ' +
     '\\eta\\mu)^k$ to at most $\\frac{\\eta L\\sigma^2}{2\\mu}(\\frac{1}{M} + 3\\eta L(H - 1))$',
-  source: 'khaled2020, for the method',
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: localSgd,
   where: ['H ∈ ℕ', 'M ∈ ℕ', '0 < eta <= 1/(2*L*H)'],
   symbols: { M: 'number of workers', H: 'number of local steps per round' },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu)*(1/M + 3*eta*L*(H - 1))',
+
+  source: 'khaled2020, for the method',
   provenance: {
     derived:
       'The mean squared spread of the workers satisfies V+ <= (1 + eta L)^2 V + eta^2 sigma^2, and is 0 after each round. Since (1 + eta L)^(2 H) < 3, it is at most r^2 = 3 (H - 1) eta^2 sigma^2. Apply docs/explanation/derivations.md#gradients-at-nearby-points.',
@@ -47,6 +48,7 @@ export default theorem({
       'bounded-variance': 'L*eta^2/(2*M)',
     },
   },
+
   mutants: {
     '(1 - eta*mu)^k*Delta + eta*L*sigma2/(2*mu)*(1/M^2 + 3*eta*L*(H - 1))': {
       counterexample: on(noisy(), { H: 1, eta: 0.5 }),

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'With $M$ workers, $b$ samples each and $\\eta \\le 1/L$, the expected mean gap is at most ' +
     '$\\frac{D^2}{2\\eta k} + \\frac{\\eta\\sigma^2}{2Mb}$',
-  notes:
-    'Tuning the step size gives O(L D^2/T + sigma D/sqrt(M b T)), the rate of the source: workers reduce the ' +
-    'noise term, but not the optimization term.',
-  source: 'dekel2012',
-  tier: 'core',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: minibatchSgd,
@@ -20,9 +15,10 @@ export default theorem({
   where: ['0 < eta < 2/L'],
   symbols: { M: 'number of workers', b: 'samples of each worker' },
   claim: 'E[meanGap] <= (D^2/(eta*k) + eta*sigma2/(M*b)) / (2*min(1, 2 - eta*L)) when k >= 1',
+
+  source: 'dekel2012',
   provenance: { derived: 'See the proof. The source has the same rate for tuned step sizes.' },
 
-  testRanges: { T: '1..40', eta: '(0, 1.9/L]', M: '1..4', b: '1..4' },
   proof: [
     {
       when: 'eta <= 1/L',
@@ -40,6 +36,7 @@ export default theorem({
       conclusion: { scale: '2*eta*(2 - eta*L)*k' },
     },
   ],
+
   tightness: [
     { ratio: 1, on: noisyQuadratic(10, 1, 1, 0.001) },
     { ratio: 0.97, on: [noisyQuadratic(1e-3, 1, 60, 1), noisyQuadratic(1e-3, 1, 60, 1, 4)] },
@@ -53,7 +50,6 @@ export default theorem({
       reason: 'uses the bound for step sizes up to 1/L at larger step sizes',
     },
   },
-  examples: noisyQuadratic(10, 0.5, 8, 0.001),
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { eta: '1/L', T: 400, M: 1, b: 1 }),
@@ -64,6 +60,13 @@ export default theorem({
       reason: 'if all workers draw the same samples, averaging does not reduce the variance',
     },
   },
+  examples: noisyQuadratic(10, 0.5, 8, 0.001),
+  testRanges: { T: '1..40', eta: '(0, 1.9/L]', M: '1..4', b: '1..4' },
+
+  notes:
+    'Tuning the step size gives O(L D^2/T + sigma D/sqrt(M b T)), the rate of the source: workers reduce the ' +
+    'noise term, but not the optimization term.',
+  tier: 'core',
 });
 
 function noisyQuadratic(start: number, h: number, T: number, sigma2: number, M = 1) {

@@ -7,8 +7,6 @@ export default theorem({
   summary:
     'With $M$ workers, $b$ samples each and $\\eta < 2/L$, the mean squared gradient is at most $\\frac{1}{2 - ' +
     '\\eta L}(\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{Mb})$',
-  source: ['ghadimi2013, Theorem 2.1', 'dekel2012'],
-  tier: 'core',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: minibatchSgd,
@@ -17,17 +15,19 @@ export default theorem({
   where: ['0 < eta < 2/L', 'noise = eta*L*sigma2/(M*b)'],
   symbols: { M: 'number of workers', b: 'samples of each worker' },
   claim: 'E[meanGradSquared] <= (2*Delta/(eta*k) + noise)/(2 - eta*L) when k >= 1',
+
+  source: ['ghadimi2013, Theorem 2.1', 'dekel2012'],
   provenance: {
     published: 'ghadimi2013, Theorem 2.1',
     versionRead: 'only in a Lean transcription of arXiv v1, and as quoted in arXiv:1910.01845v1, Theorem 6',
   },
 
-  testRanges: { T: '1..12', eta: '(0, 1.9/L]', M: '1..4', b: '1..4' },
   proof: {
     invariant: 'gap + eta*(1 - eta*L/2)*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*eta*noise/2',
     step: { 'descent(x, x+)': '1', 'bounded-variance': 'L*eta^2/(2*M*b)' },
     conclusion: { scale: 'eta*(1 - eta*L/2)*k', 'bounded-below(x)': '1' },
   },
+
   tightness: { ratio: 0.98, on: [noisyQuadratic(1, 120, 1), noisyQuadratic(1, 1, 0.001)] },
   mutants: {
     '(Delta/(eta*k) + noise)/(2 - eta*L)': 'half the first term',
@@ -58,6 +58,9 @@ export default theorem({
       reason: 'if all workers draw the same samples, averaging does not reduce the variance',
     },
   },
+  testRanges: { T: '1..12', eta: '(0, 1.9/L]', M: '1..4', b: '1..4' },
+
+  tier: 'core',
 });
 
 function noisyQuadratic(h: number, T: number, sigma2: number, M = 2) {

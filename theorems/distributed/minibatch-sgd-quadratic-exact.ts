@@ -10,13 +10,10 @@ export default theorem({
   summary:
     'On an isotropic quadratic, $\\mathbb{E}\\|x_k - x^*\\|^2$ is $(1 - \\eta h)^{2k}D^2$ plus a noise term that ' +
     'is proportional to $\\frac{1}{Mb}$',
-  notes: 'One direction of curvature h, or several of the same; sigma^2 is the variance in total over them.',
-  source: 'dekel2012',
 
   assumes: ['isotropic(h)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: minibatchSgd,
   parameters: { c: '(0, 2)', eta: 'c/h', M: '1..inf', b: '1..inf' },
-  testRanges: { T: '1..12', M: '1..4', b: '1..4' },
   where: { q: '(1 - eta*h)^(2*k)', start: 'q*D^2', weight: '(1 - q)/(1 - (1 - eta*h)^2)' },
   symbols: {
     M: 'number of workers',
@@ -25,12 +22,14 @@ export default theorem({
     weight: 'how often the noise of one step counts',
   },
   claim: 'E[distSquared] = start + eta^2*sigma2/(M*b)*weight',
+
+  source: 'dekel2012',
+
   proof: {
     invariant: '|x - x*|^2 = start + eta^2*sigma2/(M*b)*(1 - q)/(1 - (1 - c)^2)',
     step: { invariant: '(1 - c)^2' },
   },
 
-  examples: [fourWorkers(1), fourWorkers(12)],
   mutants: {
     'start + eta^2*sigma2/b*weight': 'omits the factor 1/M from the noise term',
     'start + eta^2*sigma2/(M^2*b)*weight': 'claims a noise term of order 1/M^2 instead of 1/M',
@@ -49,4 +48,8 @@ export default theorem({
       reason: 'a direction of smaller curvature accumulates more noise',
     },
   },
+  examples: [fourWorkers(1), fourWorkers(12)],
+  testRanges: { T: '1..12', M: '1..4', b: '1..4' },
+
+  notes: 'One direction of curvature h, or several of the same; sigma^2 is the variance in total over them.',
 });

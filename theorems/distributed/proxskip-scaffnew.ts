@@ -14,18 +14,12 @@ export default theorem({
   summary:
     'On smooth strongly convex losses, communicating with probability $p$ gives the linear rate $\\max((1 - ' +
     '\\eta\\mu)^2, (1 - \\eta L)^2, 1 - p^2)$, and so $O(\\sqrt{\\kappa}\\log(1/\\epsilon))$ rounds',
-  notes:
-    'Psi is the sum of |x_i - x*|^2 + (eta/p)^2 |v_i - ∇f_i(x*)|^2 over the workers, whose control variates ' +
-    'v_i start at 0. The round complexity is attained with eta = 1/L and p = sqrt(mu/L), for any ' +
-    'heterogeneity.',
-  source: ['mishchenko2022proxskip', 'condat2022'],
 
   assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer'],
   method: proxSkip,
   parameters: { h: '(0, 2)', eta: 'h/L', m: '1..inf' },
-  testRanges: { T: '1..4', m: '1..3' },
-  symbols: { m: 'steps for each round of communication, on average', p: 'probability of a round after a step' },
   where: { p: '1/m', factor: 'max((1 - eta*mu)^2, (1 - eta*L)^2, 1 - p^2)' },
+  symbols: { m: 'steps for each round of communication, on average', p: 'probability of a round after a step' },
   claims: {
     error: {
       claim: 'E[Psi] <= factor^k*Psi0',
@@ -66,21 +60,31 @@ export default theorem({
       },
     },
     rounds: {
-      claim: 'E[rounds] = p*k',
-      provenance: { derived: 'Each of the k steps communicates with probability p.' },
-      samplingBound: '0 <= rounds <= k',
       summary: 'rounds of communication',
+      claim: 'E[rounds] = p*k',
+      samplingBound: '0 <= rounds <= k',
+      provenance: { derived: 'Each of the k steps communicates with probability p.' },
       mutants: { k: 'claims one communication round per iteration' },
     },
   },
+
+  source: ['mishchenko2022proxskip', 'condat2022'],
+
   proofIdea:
     'The potential adds the squared distances of the workers from $x^*$ and the weighted squared errors of their ' +
     'corrections. The local gradient step contracts the first part. In expectation over the coin, communication ' +
     'multiplies the second part by $1 - p^2$.',
+
   without: {
     'strongly-convex': {
       counterexample: on(twoWorkers(0.1, 1, 0), { h: 1, m: 1, T: 1, mu: 0.9, L: 1 }),
       reason: 'the assumed mu is nine times the true one',
     },
   },
+  testRanges: { T: '1..4', m: '1..3' },
+
+  notes:
+    'Psi is the sum of |x_i - x*|^2 + (eta/p)^2 |v_i - ∇f_i(x*)|^2 over the workers, whose control variates ' +
+    'v_i start at 0. The round complexity is attained with eta = 1/L and p = sqrt(mu/L), for any ' +
+    'heterogeneity.',
 });

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'On an $L$-smooth function, backtracking from $s$ by the factor $b$ accepts a step size of at least $\\min(s, ' +
     '2b(1 - c)/L)$, so the mean squared gradient norm is $O(1/k)$',
-  notes:
-    'Smoothness is needed only on the initial sublevel set. Armijo’s theorem has b = c = 1/2, and concludes that ' +
-    'the gradients tend to 0.',
-  source: ['armijo1966', 'nocedal2006', 'nesterov2018'],
-  tier: 'core',
 
   assumes: ['sublevel-smooth(L)', 'bounded-below'],
   method: backtrackingGradientDescent,
@@ -25,8 +20,8 @@ export default theorem({
   },
   claims: {
     gradient: {
-      claim: 'meanGradSquared <= Delta / (c*shortest*k) when k >= 1',
       summary: 'the mean squared gradient norm',
+      claim: 'meanGradSquared <= Delta / (c*shortest*k) when k >= 1',
       provenance: {
         derived:
           'By the claim `accepted`, each step decreases f by at least c m |∇f(x)|^2, where m is the smallest step size. Sum over the iterations.',
@@ -38,8 +33,8 @@ export default theorem({
       },
     },
     accepted: {
-      claim: 'step >= shortest when k >= 1 and stepGradSquared > 0',
       summary: 'a lower bound on the accepted step size',
+      claim: 'step >= shortest when k >= 1 and stepGradSquared > 0',
       provenance: {
         derived:
           'By the descent lemma, every step size up to 2 (1 - c)/L passes the test. So either s is accepted, or the previous trial, which is the accepted step size divided by b, was larger than that.',
@@ -56,12 +51,14 @@ export default theorem({
       },
     },
   },
+
+  source: ['armijo1966', 'nocedal2006', 'nesterov2018'],
+
   proofIdea:
     'By the descent lemma, every step size up to $2(1 - c)/L$ passes the test, so the accepted one cannot be much ' +
     'smaller. Each step therefore decreases $f$ by a fixed multiple of the squared gradient norm. The total ' +
     'decrease is at most $\\Delta$.',
 
-  testRanges: { T: '1..20', s: '[0.01/L, 100/L]', b: '[0.3, 0.9]', c: '[1e-4, 0.95]' },
   without: {
     'sublevel-smooth': {
       counterexample: on(power({ power: 1.5, start: 1e-8 }), { s: 1, b: 0.5, c: 0.5, T: 1, L: 1 }),
@@ -72,6 +69,12 @@ export default theorem({
       reason: 'on f(x) = -x the gradient norm is always 1',
     },
   },
+  testRanges: { T: '1..20', s: '[0.01/L, 100/L]', b: '[0.3, 0.9]', c: '[1e-4, 0.95]' },
+
+  notes:
+    'Smoothness is needed only on the initial sublevel set. Armijo’s theorem has b = c = 1/2, and concludes that ' +
+    'the gradients tend to 0.',
+  tier: 'core',
 });
 
 function scalarQuadratic() {

@@ -32,22 +32,14 @@ export default theorem({
   summary:
     'Near a strict saddle point, two runs that differ along a direction of negative curvature separate at a ' +
     'geometric rate, so at most one of them stays near it',
+
   setting:
     'Let gradient descent run on $x^THx/2 + f(x)$, where no eigenvalue of $H$ is above $2/\\eta$, and the negative ' +
     'ones are at most $-\\gamma \\le -2L$. Let the starts $x_0$ and $y_0$ differ along an eigenvector of a negative ' +
     'eigenvalue.',
-  notes:
-    'Close enough to a strict saddle, every twice continuously differentiable loss is its quadratic part plus a ' +
-    'function f of little curvature L. If no curvature of the saddle is above 2/eta, two runs that start on a line ' +
-    'down it part at an exponential pace. So the starts that stay there have measure zero; for this the source ' +
-    'cites the stable manifold theorem. So have those that get there later, if steps are short enough to be ' +
-    'diffeomorphisms, which is not claimed here.',
-  source: 'lee2016',
-
   assumes: ['smooth(L)'],
   computation: twoRuns,
   parameters: { g: '[2, 30]', gamma: 'g*L', h: '[0.01, 1]', eta: 'h/gamma' },
-  testRanges: { T: '1..12' },
   symbols: {
     gamma: '$\\gamma$ curvature of the saddle downwards [F/X^2]',
     g: 'the same in units of L',
@@ -84,8 +76,8 @@ export default theorem({
       },
     },
     escape: {
-      claim: 'k <= log(apart/shift)/log(1 + eta*(gamma - sqrt(2)*L)) when k >= 1',
       summary: 'the iterations until the runs are a given distance apart grow only logarithmically',
+      claim: 'k <= log(apart/shift)/log(1 + eta*(gamma - sqrt(2)*L)) when k >= 1',
       provenance: { derived: 'Take logarithms in the first claim.' },
       mutants: {
         'log(apart/shift)/log(1 + eta*gamma)': {
@@ -95,8 +87,20 @@ export default theorem({
       },
     },
   },
+
+  source: 'lee2016',
+
   proofIdea:
     'Split the difference of the runs into its part $u$ along the negative curvatures, and the rest $v$. A step ' +
     'stretches $u$ by $1 + \\eta\\gamma$ and does not stretch $v$, up to an error of $\\eta L$ times the ' +
     'difference. So $\\|u\\| \\ge \\|v\\|$ stays true, and the error is at most $\\sqrt{2}\\,\\eta L\\|u\\|$.',
+
+  testRanges: { T: '1..12' },
+
+  notes:
+    'Close enough to a strict saddle, every twice continuously differentiable loss is its quadratic part plus a ' +
+    'function f of little curvature L. If no curvature of the saddle is above 2/eta, two runs that start on a line ' +
+    'down it part at an exponential pace. So the starts that stay there have measure zero; for this the source ' +
+    'cites the stable manifold theorem. So have those that get there later, if steps are short enough to be ' +
+    'diffeomorphisms, which is not claimed here.',
 });

@@ -5,15 +5,10 @@ export default theorem({
   summary:
     'On a strongly convex quadratic, each component of the gradient in the eigenbasis is at most a constant times ' +
     '$(1 - 1/\\kappa)^k$',
+
   setting:
     'Let gradient descent take Barzilai-Borwein steps on a strongly convex quadratic, in the eigenvectors of its ' +
     'Hessian. Let the first step size lie between $1/h_d$ and $1/h_1$.',
-  notes:
-    'The coordinates are those of the eigenvectors of the Hessian, and the minimizer is 0. The gradient norm is ' +
-    'not monotone. Dai and Liao proved R-linear convergence, and Li and Sun this rate.',
-  source: ['li2021', 'barzilai1988', 'dai2002'],
-  tier: 'core',
-
   parameters: { d: '2..inf', a: '(0, inf)^d', z: '(0, inf)^d', c: '[0, 1]', k: '0..inf' },
   where: {
     h: 'sort(a)',
@@ -45,15 +40,15 @@ export default theorem({
   },
   claims: {
     directions: {
-      claim: 'max_{i<=d} |g_{k,i}|/F_i <= theta^k',
       summary: 'each eigenvector has its own constant',
+      claim: 'max_{i<=d} |g_{k,i}|/F_i <= theta^k',
       provenance: { published: 'li2021' },
       tightness: { ratio: 1, on: fourEigenvalues(1) },
       mutants: { 'theta^(2*k)': { counterexample: fourEigenvalues(1), reason: 'squares the contraction factor' } },
     },
     rate: {
-      claim: '|g_k| <= kappa*(1 + kappa^4)^((d - 1)/2)*(1 - 1/kappa)^k*|g_0|',
       summary: 'a bound on the norm with one explicit constant',
+      claim: '|g_k| <= kappa*(1 + kappa^4)^((d - 1)/2)*(1 - 1/kappa)^k*|g_0|',
       provenance: { conjectured: true },
       mutants: {
         '(1 - 1/kappa)^k*|g_0|': {
@@ -67,13 +62,15 @@ export default theorem({
       },
     },
   },
+
+  source: ['li2021', 'barzilai1988', 'dai2002'],
+
   proofIdea:
     'Every step size lies between $1/h_d$ and $1/h_1$. If direction $i$ outweighed all flatter ones a step before, ' +
     'the step is at most $2/(h_1 + h_i)$, and shrinks it by $1 - 1/\\kappa$. Otherwise it was smaller than they ' +
     'were, and two steps stretch it by at most $(\\kappa - 1)^2$. By induction each direction costs a factor ' +
     '$\\sqrt{1 + \\kappa^4}$ at most.',
 
-  testRanges: { d: '2..4', k: '0..20', a: '[0.05, 1]^d', z: '[0.1, 2]^d' },
   without: {
     'a quadratic': {
       where: { g_t: 'h_1*x_t + (h_d - h_1)*max(min(x_t, 1), -1)' },
@@ -81,6 +78,12 @@ export default theorem({
       reason: 'on a function whose curvature is smaller far from the minimizer, the iterates cycle',
     },
   },
+  testRanges: { d: '2..4', k: '0..20', a: '[0.05, 1]^d', z: '[0.1, 2]^d' },
+
+  notes:
+    'The coordinates are those of the eigenvectors of the Hessian, and the minimizer is 0. The gradient norm is ' +
+    'not monotone. Dai and Liao proved R-linear convergence, and Li and Sun this rate.',
+  tier: 'core',
 });
 
 function fourEigenvalues(k: number) {

@@ -11,16 +11,15 @@ export default theorem({
   summary:
     'On a smooth convex function, the step sizes $\\sqrt{2}$, $1 + \\sqrt{2}$ and $3/2$, divided by $L$, give a ' +
     'gap of at most $\\frac{L D^2}{12 + 8\\sqrt{2}}$',
-  notes:
-    'They guarantee L D^2/23.3, the best equal steps L D^2/22.0, and steps 1/L only L D^2/14. A parabola and a straight ' +
-    'slope are equally bad for them. That no three steps do better is the finding of a numerical search in the first source.',
-  source: ['dasgupta2022', 'grimmer2024composing'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent({ eta: '(sqrt(2) if k = 0 else 1 + sqrt(2) if k = 1 else 3/2)/L' }),
   parameters: { T: '3..3' },
   claim: 'gap <= L*D^2/(12 + 8*sqrt(2)) when k == 3',
+
+  source: ['dasgupta2022', 'grimmer2024composing'],
   provenance: { published: 'grimmer2024composing' },
+
   proofIdea:
     'The worst case of given steps is a semidefinite program, whose solution weighs the inequalities of convexity ' +
     'and smoothness. For these steps a quadratic and a linear function are equally bad, and nothing is worse.',
@@ -47,4 +46,8 @@ export default theorem({
       reason: 'the best constant step size has a larger worst case',
     },
   },
+
+  notes:
+    'They guarantee L D^2/23.3, the best equal steps L D^2/22.0, and steps 1/L only L D^2/14. A parabola and a straight ' +
+    'slope are equally bad for them. That no three steps do better is the finding of a numerical search in the first source.',
 });

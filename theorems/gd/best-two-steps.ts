@@ -9,17 +9,16 @@ const worstCaseHuber = (sum: number) => on(huber({ L: 1, kink: 1 / (2 * sum + 1)
 export default theorem({
   title: 'Best known schedule of two step sizes',
   summary: 'On a smooth convex function, step sizes of about $1.41/L$ and $1.88/L$ give a gap of at most $L D^2/15.16$',
-  notes:
-    'On smooth convex losses they guarantee L D^2/15.16, the best equal steps L D^2/14.8, and steps 1/L only ' +
-    'L D^2/10. That no two steps do better is the finding of a numerical search in the first source.',
-  source: ['dasgupta2022', 'grimmer2024composing'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent({ eta: '(sqrt(2) if k = 0 else h)/L' }),
   parameters: { T: '2..2', h: '(3 + sqrt(9 + 8*sqrt(2)))/4' },
   symbols: { h: 'second step, times L: it makes a parabola and a straight slope equally bad' },
   claim: 'gap <= L*D^2/(4*(sqrt(2) + h) + 2) when k == 2',
+
+  source: ['dasgupta2022', 'grimmer2024composing'],
   provenance: { published: 'grimmer2024composing' },
+
   proofIdea:
     'The worst case of given steps is a semidefinite program, whose solution weighs the inequalities of convexity ' +
     'and smoothness. The second step solves $(\\sqrt2 - 1)^2 (h - 1)^2 (2\\sqrt2 + 2h + 1) = 1$: a quadratic and a ' +
@@ -50,4 +49,8 @@ export default theorem({
       reason: 'taking the large step first has a larger worst case',
     },
   },
+
+  notes:
+    'On smooth convex losses they guarantee L D^2/15.16, the best equal steps L D^2/14.8, and steps 1/L only ' +
+    'L D^2/10. That no two steps do better is the finding of a numerical search in the first source.',
 });

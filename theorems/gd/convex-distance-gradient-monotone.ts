@@ -9,13 +9,13 @@ export default theorem({
   summary:
     'On a smooth convex function with $\\eta \\le 2/L$, neither $\\|x_k - x^*\\|$ nor $\\|\\nabla f(x_k)\\|$ ' +
     'increases',
-  source: 'nesterov2018, proof of Theorem 2.1.14',
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
   parameters: { h: '(0, 2]', eta: 'h/L' },
   claims: {
     distance: {
+      summary: 'closer by what the gradient promises',
       claim: 'distSquared + eta*(2/L - eta)*gradNorm_{k-1}^2 <= distSquared_{k-1} when k >= 1',
       provenance: { published: 'nesterov2018, proof of Theorem 2.1.14' },
       proof: {
@@ -23,7 +23,6 @@ export default theorem({
         history: 1,
         conclusion: { 'interpolation(x-, x*)': '2*eta', 'interpolation(x*, x-)': '2*eta' },
       },
-      summary: 'closer by what the gradient promises',
       tightness: {
         ratio: 1,
         on: [
@@ -61,4 +60,6 @@ export default theorem({
       mutants: { '(1 - h/100)*gradNorm_{k-1}': 'claims a linear rate, which requires strong convexity' },
     },
   },
+
+  source: 'nesterov2018, proof of Theorem 2.1.14',
 });

@@ -12,10 +12,6 @@ export default theorem({
   title: 'Gradient descent, smooth convex: tight rate for all step sizes',
   summary:
     'With step size $h/L$ and $h < 2$, $f(x_k) - f^* \\le \\frac{L D^2}{2} \\max(\\frac{1}{2kh + 1}, (1 - h)^{2k})$',
-  notes:
-    'A Huber function attains the first term, and a quadratic the second. The best step size for a given horizon ' +
-    'makes them equal. The bound was conjectured in 2014 and proved in 2024.',
-  source: ['drori2014', 'taylor2017', 'kim2024', 'rotaru2024'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
@@ -38,9 +34,9 @@ export default theorem({
       },
     },
     moderate: {
+      summary: 'there the first term is the larger one',
       claim: 'gap <= L*D^2 / (4*k*h + 2) when h <= 7/5',
       provenance: { published: 'kim2024' },
-      summary: 'there the first term is the larger one',
       proof: {
         invariant: 'L*|x - x*|^2 + 2*h*k*gap + h*k*(1 + h*k)/L*|∇f(x)|^2 <= L*D^2',
         step: {
@@ -65,10 +61,14 @@ export default theorem({
       },
     },
   },
+
+  source: ['drori2014', 'taylor2017', 'kim2024', 'rotaru2024'],
+
   proofIdea:
     'On a quadratic of curvature $L$ each step leaves $(1 - h)^2$ of the gap. On a Huber function the run stays on ' +
     'the linear piece, and leaves a gap of $LD^2/(4kh + 2)$. That nothing is worse takes a long weighted sum of the ' +
     'inequalities between all points.',
+
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { h: 1, T: 100 }),
@@ -77,4 +77,8 @@ export default theorem({
     smooth: { counterexample: on(steep(5, 1.9), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
     h: { counterexample: steep(30, 2.1), claim: 'L*D^2/2', reason: 'steps beyond 2/L diverge' },
   },
+
+  notes:
+    'A Huber function attains the first term, and a quadratic the second. The best step size for a given horizon ' +
+    'makes them equal. The bound was conjectured in 2014 and proved in 2024.',
 });

@@ -12,13 +12,13 @@ export default theorem({
   summary:
     'With step size $h/L$ and $h \\le 1$, $\\|\\nabla f(x_k)\\| \\le \\frac{L D}{kh + 1}$ and ' +
     '$\\|\\nabla f(x_k)\\|^2 \\le \\frac{2 L \\Delta}{2kh + 1}$',
-  source: ['taylor2017', 'teboulle2023', 'rotaru2024'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
   parameters: { h: '(0, 2)', eta: 'h/L' },
   claims: {
     short: {
+      summary: 'for step sizes up to 1/L',
       claim: 'gradNorm <= L*D/(k*h + 1) when h <= 1',
       provenance: { published: 'teboulle2023' },
       proof: {
@@ -36,7 +36,6 @@ export default theorem({
           'interpolation(x, x*)': '1/h - 1',
         },
       },
-      summary: 'for step sizes up to 1/L',
       tightness: { ratio: 1, on: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(worstHuber) },
       mutants: {
         'L*D/(k*h + 2)': 'replaces k h + 1 by k h + 2 in the tight bound',
@@ -54,13 +53,14 @@ export default theorem({
       },
     },
     any: {
+      summary: 'for all step sizes below 2/L',
       claim: 'gradNorm <= L*D*max(1/(k*h + 1), abs(1 - h)^k)',
       provenance: { conjectured: true },
-      summary: 'for all step sizes below 2/L',
       tightness: { ratio: 1, on: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic] },
       mutants: { 'L*D/(k*h + 1)': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
     fromGap: {
+      summary: 'in terms of the initial gap',
       claim: 'gradSquared <= 2*L*Delta/(2*k*h + 1) when h <= 1',
       provenance: { published: 'teboulle2023' },
       proof: {
@@ -68,7 +68,6 @@ export default theorem({
         step: { 'interpolation(x, x+)': '2*k + 1', 'interpolation(x+, x)': '2*k + 2' },
         conclusion: { scale: '(2*k*h + 1)/(2*L)', 'interpolation(x*, x)': '1' },
       },
-      summary: 'in terms of the initial gap',
       tightness: { ratio: 1, on: [on({ h: 1, T: 40 }), on({ h: 0.3, T: 5 })].map(worstHuber) },
       mutants: {
         '2*L*Delta/(2*k*h + 2)': 'replaces 2 k h + 1 by 2 k h + 2 in the tight bound',
@@ -87,11 +86,13 @@ export default theorem({
       },
     },
     fromGapAny: {
+      summary: 'in terms of the initial gap, for all step sizes below 2/L',
       claim: 'gradSquared <= 2*L*Delta*max(1/(2*k*h + 1), (1 - h)^(2*k))',
       provenance: { published: 'rotaru2024' },
-      summary: 'in terms of the initial gap, for all step sizes below 2/L',
       tightness: { ratio: 1, on: [worstHuber(on({ h: 1.5, T: 10 })), largeStepQuadratic] },
       mutants: { '2*L*Delta/(2*k*h + 1)': 'uses the bound for step sizes up to 1/L at larger step sizes' },
     },
   },
+
+  source: ['taylor2017', 'teboulle2023', 'rotaru2024'],
 });

@@ -11,25 +11,21 @@ export default theorem({
   summary:
     'On a smooth convex function, the gap after $k$ sweeps is $O(1/k)$, and it decreases linearly under strong ' +
     'convexity',
-  notes:
-    'k counts whole sweeps. Each has the guarantee of a gradient step on a loss of curvature C, which is of the ' +
-    'order n L. The first source has C = 2 Lc (1 + n L^2/Lc^2).',
-  source: ['beck2013, Theorems 3.6 and 3.9', 'sun2021'],
 
   assumes: ['convex', 'smooth(L)', 'coordinate-smooth(Lc, n)', 'minimizer'],
   method: cyclicCoordinateDescent,
   parameters: { eta: '1/Lc' },
   where: { C: '(sqrt(Lc) + sqrt((n - 1)*L))^2' },
+  when: 'Lc <= n*L',
   symbols: {
     C: 'curvature that a sweep acts as if it had [F/X^2]',
     Lc: '$L_c$ largest curvature along a coordinate [F/X^2]',
   },
-  when: 'Lc <= n*L',
   claims: {
     convex: {
+      assumes: ['sublevel-radius(R)'],
       claim: 'gap <= 2*C*R^2/(k + 4)',
       provenance: { conjectured: true },
-      assumes: ['sublevel-radius(R)'],
       mutants: {
         'Lc*R^2/(2*(k + 1)^2)': {
           counterexample: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011], 12),
@@ -38,12 +34,12 @@ export default theorem({
       },
     },
     linear: {
+      assumes: ['strongly-convex(mu)'],
       claim: 'gap <= (1 - mu/C)^k*Delta',
       provenance: {
         derived:
           'By docs/explanation/derivations.md#cyclic-coordinate-descent a sweep decreases f by at least |∇f(x)|^2/(2 C), and strong convexity gives |∇f(x)|^2 >= 2 mu (f(x) - f*).',
       },
-      assumes: ['strongly-convex(mu)'],
       tightness: { ratio: 0.95, on: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
       without: {
         'cyclic updates': {
@@ -54,9 +50,9 @@ export default theorem({
       },
     },
     quadratic: {
+      assumes: ['quadratic', 'strongly-convex(mu)'],
       claim: 'gap <= (1 - mu/(n*L))^k * Delta',
       provenance: { derived: 'docs/explanation/derivations.md#cyclic-coordinate-descent' },
-      assumes: ['quadratic', 'strongly-convex(mu)'],
       tightness: { ratio: 0.96, on: coupledCoordinates(0.05, [1, 0.392, -0.432, -1.011]) },
       mutants: {
         '(1 - mu/(n*Lc))^(n*k) * Delta': 'claims the rate of n randomized coordinate steps per cycle',
@@ -64,9 +60,16 @@ export default theorem({
       },
     },
   },
+
+  source: ['beck2013, Theorems 3.6 and 3.9', 'sun2021'],
+
   proofIdea:
     'A sweep that moves by $d$ gains at least $L_c\\|d\\|^2/2$. By convexity, each entry of the gradient at its ' +
     'start differs from $-L_c d_i$ by at most $\\sqrt{LL_c}\\,\\|d\\|$, the first not at all; so the gain is at ' +
     'least $\\|\\nabla f\\|^2/(2C)$. The gap is at most $R\\|\\nabla f\\|$. So its inverse grows by at least ' +
     '$1/(2CR^2)$ a sweep.',
+
+  notes:
+    'k counts whole sweeps. Each has the guarantee of a gradient step on a loss of curvature C, which is of the ' +
+    'order n L. The first source has C = 2 Lc (1 + n L^2/Lc^2).',
 });

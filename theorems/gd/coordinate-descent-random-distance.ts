@@ -15,15 +15,15 @@ export default theorem({
   summary:
     'If a gradient step contracts the squared distance by $r$, a step in one of $n$ random coordinates contracts ' +
     'it by $1 - (1 - r)/n$ in expectation',
-  notes: 'A step moves one coordinate as gradient descent would. The contraction is that of the squared distance.',
-  source: ['taylor2019', 'wright2015'],
 
   assumes: ['coordinates(n)', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: randomCoordinateDescent,
   parameters: { h: '(0, 2]', eta: 'h/L', r: 'max((1 - eta*mu)^2, (1 - eta*L)^2)' },
-  testRanges: { T: '1..4' },
   symbols: { r: 'contraction of one step on all coordinates' },
   claim: 'E[distSquared] <= (1 - (1 - r)/n)^k*D^2',
+
+  source: ['taylor2019', 'wright2015'],
+
   proof: {
     assuming: ['mu < L'],
     cases: [
@@ -63,4 +63,7 @@ export default theorem({
       reason: 'the assumed mu is five times the true one',
     },
   },
+  testRanges: { T: '1..4' },
+
+  notes: 'A step moves one coordinate as gradient descent would. The contraction is that of the squared distance.',
 });

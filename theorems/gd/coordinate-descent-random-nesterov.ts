@@ -7,19 +7,14 @@ export default theorem({
   summary:
     'If all $n$ partial derivatives are $L$-Lipschitz in their coordinate, the expected gap is at most $(1 - ' +
     '\\frac{\\mu}{n L})^k \\Delta$ for a $\\mu$-strongly convex function, and $O(n/k)$ for a convex one',
-  notes:
-    'For coordinate-wise constants L_i, apply the theorem to the variables sqrt(L_i) x_i, which gives the weighted ' +
-    'norm of the sources.',
-  source: ['nesterov2012', 'taylor2019', 'lu2015'],
-  tier: 'core',
 
   assumes: ['convex', 'coordinate-smooth(L, n)', 'minimizer'],
   method: randomCoordinateDescent,
   parameters: { eta: '1/L' },
   claims: {
     linear: {
-      claim: 'E[gap] <= (1 - mu/(n*L))^k*Delta',
       assumes: ['strongly-convex(mu)'],
+      claim: 'E[gap] <= (1 - mu/(n*L))^k*Delta',
       provenance: { published: 'nesterov2012' },
       proof: {
         assuming: ['mu <= L'],
@@ -51,15 +46,22 @@ export default theorem({
       mutants: { 'n/(3*(n + k))*(L*D^2/2 + Delta)': 'a third of the bound' },
     },
     level: {
-      claim: 'E[gap] <= 2*n*L*R^2/(k + 4)',
-      assumes: ['sublevel-radius(R)'],
       summary: 'in terms of the radius of the initial sublevel set',
+      assumes: ['sublevel-radius(R)'],
+      claim: 'E[gap] <= 2*n*L*R^2/(k + 4)',
       provenance: { published: 'nesterov2012' },
       tightness: { ratio: 0.49, on: on(separable(), { T: 6 }) },
     },
   },
 
+  source: ['nesterov2012', 'taylor2019', 'lu2015'],
+
   testRanges: { T: '1..4' },
+
+  notes:
+    'For coordinate-wise constants L_i, apply the theorem to the variables sqrt(L_i) x_i, which gives the weighted ' +
+    'norm of the sources.',
+  tier: 'core',
 });
 
 /** Gives a Hessian with the diagonal entries L = 1 and the eigenvalue mu = 1/10 along the initial point (1, 1). */

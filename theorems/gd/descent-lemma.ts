@@ -7,19 +7,14 @@ export default theorem({
   summary:
     'On an $L$-smooth function, a gradient step satisfies $f(x_{k+1}) \\le f(x_k) - \\eta(1 - ' +
     '\\frac{L\\eta}{2})\\|\\nabla f(x_k)\\|^2$',
-  notes:
-    'The first claim holds for every step size, and gives a decrease below 2/L. For the inequality between any two ' +
-    'points, see gd/quadratic-upper-bound.',
-  source: 'nesterov2018, Section 1.2.3',
-  tier: 'core',
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: gradientDescent,
   where: ['eta > 0'],
   claims: {
     step: {
-      claim: 'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/2*gradNorm_{k-1}^2 when k >= 1',
       summary: 'sufficient decrease',
+      claim: 'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/2*gradNorm_{k-1}^2 when k >= 1',
       provenance: { published: 'nesterov2018, Section 1.2.3' },
       proof: { from: 1, history: 1, conclusion: { 'descent(x-, x)': '1' } },
       tightness: {
@@ -47,13 +42,20 @@ export default theorem({
     },
   },
 
-  testRanges: { eta: '(0, 4/L]' },
+  source: 'nesterov2018, Section 1.2.3',
+
   without: {
     smooth: {
       counterexample: on(power({ power: 1.5, start: 0.1 }), { eta: '1/L', T: 1, L: 1 }),
       reason: 'the curvature of |x|^1.5 is unbounded near 0, so the step overshoots',
     },
   },
+  testRanges: { eta: '(0, 4/L]' },
+
+  notes:
+    'The first claim holds for every step size, and gives a decrease below 2/L. For the inequality between any two ' +
+    'points, see gd/quadratic-upper-bound.',
+  tier: 'core',
 });
 
 function scalarQuadratic() {

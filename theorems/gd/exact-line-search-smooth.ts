@@ -10,16 +10,16 @@ export default theorem({
   summary:
     'Gradient descent with exact line search satisfies $f(x_k) - f^* \\le \\left(\\frac{L - \\mu}{L + ' +
     '\\mu}\\right)^{2k}\\Delta$',
-  notes: 'On quadratics this is the classic bound of steepest descent, attained at every step from the worst start.',
-  source: ['deklerk2017, Theorem 1.2', 'kantorovich1948'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: steepestDescent,
-  testRanges: { T: '1..15' },
   where: { q: '((L - mu)/(L + mu))^2' },
   symbols: { q: 'what a step leaves of the gap' },
   claim: 'gap <= q^k * Delta',
+
+  source: ['deklerk2017, Theorem 1.2', 'kantorovich1948'],
   provenance: { published: 'deklerk2017, Theorem 1.2' },
+
   // The multipliers of de Klerk, Glineur & Taylor 2017, where the two for the line search are one.
   proof: {
     assuming: ['mu < L'],
@@ -48,4 +48,7 @@ export default theorem({
     smooth: { counterexample: on(zigzag(5), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
     'the exact search': { method: gradientDescent({ eta: '0.1/L' }), reason: 'the constant step size 0.1/L is slower' },
   },
+  testRanges: { T: '1..15' },
+
+  notes: 'On quadratics this is the classic bound of steepest descent, attained at every step from the worst start.',
 });

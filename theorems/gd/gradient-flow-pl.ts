@@ -7,14 +7,12 @@ const smallestCurvature = (h: number) => on(quadratic({ spectrum: [0.1, 1], star
 export default theorem({
   title: 'Gradient flow under the PL inequality',
   summary: 'With the PL constant $\\mu$, gradient flow satisfies $f(x(t)) - f^* \\le e^{-2\\mu t}\\Delta$',
-  source: ['polyak1963', 'scieur2017, Proposition 11'],
 
   assumes: ['pl(mu)', 'minimizer', 'flowing'],
   method: gradientFlow,
   parameters: { h: '(0, inf)', tau: 'h/mu' },
-  testRanges: { h: '[0.01, 2]' },
-  symbols: { h: 'time between two looks, in units of 1/mu', tau: '$\\tau$ the same', t: 'time' },
   where: { t: 'k*tau' },
+  symbols: { h: 'time between two looks, in units of 1/mu', tau: '$\\tau$ the same', t: 'time' },
   claims: {
     gap: {
       claim: 'gap <= Delta*exp(-2*mu*t)',
@@ -32,14 +30,19 @@ export default theorem({
       },
     },
     distance: {
+      assumes: ['strongly-convex(mu)'],
       claim: 'dist <= D*exp(-mu*t)',
       provenance: { conjectured: true },
-      assumes: ['strongly-convex(mu)'],
       tightness: { ratio: 1, on: smallestCurvature(0.2) },
       mutants: { 'D*exp(-2*mu*t)': 'claims the decay rate of the gap for the distance' },
     },
   },
+
+  source: ['polyak1963', 'scieur2017, Proposition 11'],
+
   proofIdea:
     'Along the flow the gap decreases at the rate $\\|\\nabla f\\|^2$. By PL that is at least $2\\mu$ times the ' +
     'gap.',
+
+  testRanges: { h: '[0.01, 2]' },
 });

@@ -11,18 +11,16 @@ export default theorem({
   summary:
     'On a smooth strongly convex function with errors of norm at most $\\delta$ and $\\eta \\le \\frac{2}{\\mu + ' +
     'L}$, the iterates converge linearly to the ball of radius $\\delta/\\mu$ around the minimizer',
-  notes:
-    'For steps up to 2/(mu + L) the ball tends to the radius delta/mu: that far out an error can cancel the ' +
-    'gradient.',
-  source: 'polyak1987, Chapter 4',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'absolute-error(delta)'],
   method: inexactGradientDescent,
   parameters: { h: '(0, 2)', eta: 'h/L', r: 'max(abs(1 - eta*mu), abs(1 - eta*L))' },
-  testRanges: { T: '1..20' },
-  symbols: { r: 'contraction of one exact step', ball: 'where the errors lead' },
   where: { ball: 'eta*delta*(1 - r^k)/(1 - r)' },
+  symbols: { r: 'contraction of one exact step', ball: 'where the errors lead' },
   claim: 'dist <= r^k * D + ball',
+
+  source: 'polyak1987, Chapter 4',
+
   proofIdea:
     'The exact step shrinks the distance by $r$, and the error adds at most $\\eta\\delta$. That is a geometric ' +
     'series.',
@@ -62,4 +60,9 @@ export default theorem({
       reason: 'the assumed mu is five times the true one',
     },
   },
+  testRanges: { T: '1..20' },
+
+  notes:
+    'For steps up to 2/(mu + L) the ball tends to the radius delta/mu: that far out an error can cancel the ' +
+    'gradient.',
 });

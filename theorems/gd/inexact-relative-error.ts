@@ -15,23 +15,21 @@ export default theorem({
   summary:
     'With a relative error $\\varepsilon < 1$, the gap has the linear rate of exact gradient descent with the ' +
     'constants $(1 - \\varepsilon)\\mu$ and $(1 + \\varepsilon)L$',
-  notes:
-    'An error of relative size eps acts as if the curvatures lay between me and Le. At eta = 2/(Le + me) the factor is ' +
-    '((Le - me)/(Le + me))^2, as with exact line search. The distance need not contract like that: errors turn the step.',
-  source: ['deklerk2020, Theorem 5.3', 'gannot2021'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'relative-error(eps)'],
   method: inexactGradientDescent,
   parameters: { Le: '(1 + eps)*L', me: '(1 - eps)*mu', eta: '(0, 2/Le]' },
-  testRanges: { T: '1..20' },
+  where: { r: 'max(abs(1 - eta*me), abs(1 - eta*Le))' },
+  when: 'eps < 1',
   symbols: {
     r: 'contraction of a step, between the curvatures felt',
     Le: '$L_\\epsilon$ largest curvature felt',
     me: '$\\mu_\\epsilon$ smallest curvature felt',
   },
-  when: 'eps < 1',
-  where: { r: 'max(abs(1 - eta*me), abs(1 - eta*Le))' },
   claim: 'gap <= r^(2*k) * Delta',
+
+  source: ['deklerk2020, Theorem 5.3', 'gannot2021'],
+
   proofIdea:
     'The error can lengthen or shorten the gradient by the fraction $\\epsilon$, which acts like a curvature that ' +
     'much larger or smaller. The proof adds its bound to the interpolation inequalities of one step.',
@@ -101,4 +99,9 @@ export default theorem({
       reason: 'with the step size that is optimal for exact gradients, the iterates diverge',
     },
   },
+  testRanges: { T: '1..20' },
+
+  notes:
+    'An error of relative size eps acts as if the curvatures lay between me and Le. At eta = 2/(Le + me) the factor is ' +
+    '((Le - me)/(Le + me))^2, as with exact line search. The distance need not contract like that: errors turn the step.',
 });

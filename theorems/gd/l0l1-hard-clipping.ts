@@ -7,22 +7,20 @@ const steepHyperbolicLoss = on(hyperbolicBowl({ steepness: 4, start: 4 }), { s: 
 export default theorem({
   title: 'Clipped gradient descent under (L0, L1)-smoothness',
   summary: 'After $O(\\Delta L_1^2/L_0)$ iterations, the smallest squared gradient norm is $O(L_0\\Delta/k)$',
-  notes:
-    'After the order of Delta L1^2/L0 steps the rate is that of an L0-smooth loss. The source takes s = 1/10, ' +
-    'where 1/c = 11.2; its count of steps mixes L1^2 with a pure number, and so depends on the unit of length.',
-  source: 'zhang2020, Theorem 3',
 
   assumes: ['generalized-smooth(L0, L1)', 'bounded-below'],
   method: hardClippedGradientDescent,
   parameters: { s: '[0.02, 0.6]' },
-  testRanges: { T: '1..80' },
   where: { c: 's - 2 + 2*(1 - s)*exp(s)' },
   symbols: { s: 'longest step, in units of 1/L1', c: 'what a step gains at least, about s - s^2' },
   claim: 'leastGradSquared <= L0*Delta/(c*(k + 1)) when k + 1 > Delta*L1^2/(c*L0)',
+
+  source: 'zhang2020, Theorem 3',
   provenance: {
     derived:
       'Let g = |∇f(x)| and p(s) = 1 + (s - 1) exp(s), so that c = s - 2 p(s) > 0. Integrating the assumption, a step of length r decreases f by at least g r - (L0 + L1 g) p(L1 r)/L1^2. If L1 g >= L0, then r = s/L1, and this is at least c g/L1 >= c L0/L1^2. Otherwise r = s g/L0, and it is at least c g^2/L0, as p(s)/s^2 increases. One of k + 1 steps decreases f by at most Delta/(k + 1) < c L0/L1^2, so it is of the second kind.',
   },
+
   proofIdea:
     'A clipped step gains a fixed amount, of the order $L_0/L_1^2$. One that is not clipped gains the order of the ' +
     'squared gradient over $L_0$. All gains together are at most the first gap.',
@@ -47,4 +45,9 @@ export default theorem({
       reason: 'the curvature of |x|^1.5 is unbounded near 0, so the iterates oscillate',
     },
   },
+  testRanges: { T: '1..80' },
+
+  notes:
+    'After the order of Delta L1^2/L0 steps the rate is that of an L0-smooth loss. The source takes s = 1/10, ' +
+    'where 1/c = 11.2; its count of steps mixes L1^2 with a pure number, and so depends on the unit of length.',
 });

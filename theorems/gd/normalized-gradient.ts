@@ -10,29 +10,25 @@ export default theorem({
   summary:
     'Steps of length $D/\\sqrt{T}$ give a best gap of at most $G D/\\sqrt{T}$ on a Lipschitz function and ' +
     '$\\frac{L D^2}{2T}$ on a smooth one',
-  notes:
-    'k counts the points x_0, ..., x_{k-1}. At h = 1 the bounds are G D/sqrt(T) and L D^2/(2 T), without knowing G or L.',
-  source: ['nesterov2018, Theorem 3.2.2', 'levy2017, for the smooth case'],
 
   assumes: ['convex', 'minimizer'],
   method: normalizedGradientDescent,
   parameters: { h: '(0, inf)', eta: 'h * D/sqrt(T)' },
-  testRanges: { h: '[0.1, 20]' },
+  where: { r: '(D^2 + k*eta^2)/(2*k*eta)' },
   when: 'D > 0',
   symbols: {
     eta: 'length of a step [X]',
     h: 'the same, in units of the best one',
     r: 'distance from x* to a half-space [X]',
   },
-  where: { r: '(D^2 + k*eta^2)/(2*k*eta)' },
   claims: {
     lipschitz: {
+      assumes: ['lipschitz(G)'],
       claim: 'bestGap <= G*r when k >= 1',
       provenance: {
         derived:
           'Let v = <∇f(x), x - x*>/|∇f(x)| >= 0. A step changes |x - x*|^2 by eta^2 - 2 eta v, so v <= r at one of the first k iterates, unless a gradient is 0. There y = x* + v ∇f(x)/|∇f(x)| has <∇f(x), y - x> = 0, so f(x) <= f(y) by convexity. And f(y) - f* <= G r.',
       },
-      assumes: ['lipschitz(G)'],
       tightness: { ratio: 1, on: [4, 25].map((T) => on(resistingMax({ n: T, G: 1, s: 1 }), { h: 1, T })) },
       mutants: { 'G*r/2': 'half the bound', 'G*D^2/(2*k*eta)': 'omits the error floor of a constant step size' },
       without: {
@@ -43,11 +39,11 @@ export default theorem({
       },
     },
     smooth: {
+      assumes: ['smooth(L)'],
       claim: 'bestGap <= L/2*r^2 when k >= 1',
       provenance: {
         derived: 'For the point y in the derivation of the claim `lipschitz`, smoothness gives f(y) - f* <= L r^2/2.',
       },
-      assumes: ['smooth(L)'],
       tightness: { ratio: 0.95, on: oscillatingIterates },
       mutants: { 'L/2*(r/2)^2': 'replaces r by r/2, which gives a quarter of the bound' },
       without: {
@@ -58,14 +54,22 @@ export default theorem({
       },
     },
     order: {
+      summary: 'the order in the smooth case',
+      assumes: ['smooth(L)'],
       claim: 'bestGap = O(L*D^2/T*(h + 1/h)^2)',
       provenance: { derived: 'At k = T, the claim `smooth` has r = D (h + 1/h)/(2 sqrt(T)).' },
-      assumes: ['smooth(L)'],
-      summary: 'the order in the smooth case',
     },
   },
+
+  source: ['nesterov2018, Theorem 3.2.2', 'levy2017, for the smooth case'],
+
   proofIdea:
     'Expand the squared distance: some point has its tangent plane within $r$ of the minimizer. By convexity the ' +
     'nearest point of that plane is not lower than it. And a point within $r$ of the minimizer has a gap of at most ' +
     '$Gr$.',
+
+  testRanges: { h: '[0.1, 20]' },
+
+  notes:
+    'k counts the points x_0, ..., x_{k-1}. At h = 1 the bounds are G D/sqrt(T) and L D^2/(2 T), without knowing G or L.',
 });

@@ -11,19 +11,16 @@ export default theorem({
   summary:
     'Step sizes $2(f(x) - f^*)/\\|\\nabla f(x)\\|^2$ give $\\|x_k - x^*\\| \\le \\left(\\frac{\\kappa - 1}{\\kappa ' +
     '+ 1}\\right)^k D$',
-  notes: 'The step 2 (f(x) - f*)/||grad f(x)||^2 lies in [1/L, 1/mu]; the worst length is 2/(L + mu).',
-  source: 'barre2020, Proposition 1',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: polyakGradientDescent,
   parameters: { c: '2' },
-  testRanges: { T: '1..20' },
+  where: { q: '((kappa - 1)/(kappa + 1))^2', factor: '(taken*L - 1)*(1 - taken*mu)/(taken*(L + mu) - 1)' },
   symbols: {
     q: 'what a step of the worst length leaves',
     factor: 'what a step of the length taken leaves',
     c: 'step in units of the Polyak step',
   },
-  where: { q: '((kappa - 1)/(kappa + 1))^2', factor: '(taken*L - 1)*(1 - taken*mu)/(taken*(L + mu) - 1)' },
   claims: {
     linear: {
       claim: 'distSquared <= q^k*D^2',
@@ -53,11 +50,17 @@ export default theorem({
       },
     },
     oneStep: {
+      summary: 'the first step, of the length taken, from any start: so every step',
       claim: 'distSquared <= factor*distSquared_{k-1} when k == 1',
       provenance: { published: 'barre2020, Proposition 1' },
-      summary: 'the first step, of the length taken, from any start: so every step',
       tightness: { ratio: 1, on: worstCaseQuadratic(0.1, 1) },
       mutants: { '(taken*L - 1)*(1 - taken*mu)*distSquared_{k-1}': 'omits the denominator of the contraction factor' },
     },
   },
+
+  source: 'barre2020, Proposition 1',
+
+  testRanges: { T: '1..20' },
+
+  notes: 'The step 2 (f(x) - f*)/||grad f(x)||^2 lies in [1/L, 1/mu]; the worst length is 2/(L + mu).',
 });

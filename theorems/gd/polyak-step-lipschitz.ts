@@ -7,9 +7,6 @@ export default theorem({
   summary:
     'On a convex $G$-Lipschitz function, subgradient steps of size $(f(x) - f^*)/\\|g\\|^2$ reach a gap of at most ' +
     '$G D/\\sqrt{k}$ within $k$ iterates',
-  notes: 'The best of the points x_0, ..., x_{k-1} counts. The method needs f*, but neither G nor D nor the horizon.',
-  source: ['polyak1969', 'hazan2019'],
-  tier: 'core',
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: polyakGradientDescent,
@@ -41,8 +38,8 @@ export default theorem({
       },
     },
     distance: {
-      claim: 'distSquared <= distSquared_{k-1} - taken*gap_{k-1} when k >= 1',
       summary: 'the distance to a minimizer decreases',
+      claim: 'distSquared <= distSquared_{k-1} - taken*gap_{k-1} when k >= 1',
       provenance: {
         derived:
           'By convexity, |x+ - x*|^2 <= |x - x*|^2 - 2 eta (f(x) - f*) + eta^2 |g|^2, and the last term equals eta (f(x) - f*).',
@@ -51,7 +48,8 @@ export default theorem({
     },
   },
 
-  examples: on(absoluteValues({ weights: [1, 2], center: [0, 0], start: [1, 1] }), { T: 8 }),
+  source: ['polyak1969', 'hazan2019'],
+
   without: {
     convex: {
       counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [5.5] }), { T: 100 }),
@@ -62,6 +60,10 @@ export default theorem({
       reason: 'the initial gradient norm is ten times the assumed G',
     },
   },
+  examples: on(absoluteValues({ weights: [1, 2], center: [0, 0], start: [1, 1] }), { T: 8 }),
+
+  notes: 'The best of the points x_0, ..., x_{k-1} counts. The method needs f*, but neither G nor D nor the horizon.',
+  tier: 'core',
 });
 
 function nemirovskiFunction(n: number) {

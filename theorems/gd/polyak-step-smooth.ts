@@ -10,18 +10,15 @@ const almostLinearHuber = on(huber({ L: 1, kink: 0.01, start: 1 }), { T: 1 });
 export default theorem({
   title: 'Polyak step size, smooth convex: O(1/k) rate',
   summary: 'Step sizes $(f(x) - f^*)/\\|\\nabla f(x)\\|^2$ give a best gap of at most $2 L D^2/k$',
-  notes: 'The step is (f(x) - f*)/||grad f(x)||^2, at least 1/(2 L).',
-  source: ['polyak1969', 'hazan2019'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: polyakGradientDescent,
   parameters: { c: '1' },
-  testRanges: { T: '1..20' },
   symbols: { c: 'step in units of the Polyak step' },
   claims: {
     best: {
-      claim: 'bestGap <= 2*L*D^2/k when k >= 1',
       summary: 'the best of x_0, ..., x_{k-1}',
+      claim: 'bestGap <= 2*L*D^2/k when k >= 1',
       proof: {
         invariant: '|x - x*|^2 + k*bestGap/(2*L) <= D^2',
         step: {
@@ -35,9 +32,9 @@ export default theorem({
       mutants: { 'L*D^2/(3*k)': 'a sixth of the bound' },
     },
     oneStep: {
+      summary: 'the first step, from any start: so every step',
       claim: 'distSquared <= distSquared_{k-1} - (taken + 1/L)*gap_{k-1} when k == 1',
       provenance: { conjectured: true },
-      summary: 'the first step, from any start: so every step',
       tightness: { ratio: 1, on: [scalarQuadratic, almostLinearHuber] },
       mutants: {
         'distSquared_{k-1} - (2*taken + 1/L)*gap_{k-1}':
@@ -48,8 +45,8 @@ export default theorem({
       },
     },
     linear: {
-      claim: 'distSquared <= (1 - mu/(4*L))^k*D^2',
       assumes: ['strongly-convex(mu)'],
+      claim: 'distSquared <= (1 - mu/(4*L))^k*D^2',
       proof: {
         assuming: ['mu < L'],
         invariant: '|x - x*|^2 <= (1 - mu/(4*L))^k*D^2',
@@ -69,7 +66,13 @@ export default theorem({
       },
     },
   },
+
+  source: ['polyak1969', 'hazan2019'],
+
   without: {
     smooth: { counterexample: on(scalarQuadratic, { L: 0.1 }), reason: 'the curvature is ten times the assumed L' },
   },
+  testRanges: { T: '1..20' },
+
+  notes: 'The step is (f(x) - f*)/||grad f(x)||^2, at least 1/(2 L).',
 });

@@ -7,8 +7,6 @@ export default theorem({
   summary:
     'On a smooth convex function with quadratic growth $\\mu$, step size $1/L$ gives $f(x_k) - f^* \\le (1 - ' +
     '\\frac{\\mu}{4L})^k \\Delta$',
-  notes: 'Growth gives the PL inequality with mu/4: f(x) - f* <= ||grad f|| dist, and dist^2 <= 2 (f(x) - f*)/mu.',
-  source: 'karimi2016, Theorem 2',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'quadratic-growth(mu)'],
   method: gradientDescent,
@@ -40,12 +38,17 @@ export default theorem({
       },
     },
     gradient: {
+      summary: 'the PL inequality, with a quarter of the constant',
       claim: 'gradSquared >= mu/2*gap',
       provenance: { published: 'karimi2016, Theorem 2' },
-      summary: 'the PL inequality, with a quarter of the constant',
       tightness: { ratio: 0.95, on: on(huber({ L: 1, kink: 0.001, start: 1 }), { T: 1 }) },
       mutants: { '2*mu*gap': 'claims the PL constant of strongly convex functions, which is four times as large' },
     },
   },
+
+  source: 'karimi2016, Theorem 2',
+
   examples: on(singularLeastSquares({ rows: [[1, 1]], center: [0, 0], start: [1, 3] }), { T: 20 }),
+
+  notes: 'Growth gives the PL inequality with mu/4: f(x) - f* <= ||grad f|| dist, and dist^2 <= 2 (f(x) - f*)/mu.',
 });

@@ -5,14 +5,16 @@ import { absoluteValues, huber, saturatingSquare } from 'boundlab/scenarios';
 export default theorem({
   title: 'Gradient descent, quasar-convex: O(1/k) rate',
   summary: 'On a smooth $\\gamma$-quasar-convex function, step size $1/L$ gives a gap of $O(\\frac{L D^2}{\\gamma k})$',
-  source: ['hardt2018', 'hinder2020'],
 
   assumes: ['quasar-convex(gamma)', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
   parameters: { eta: '1/L' },
-  symbols: { gamma: '$\\gamma$ how well the gradient points home, up to 1' },
   when: 'gamma <= 1',
+  symbols: { gamma: '$\\gamma$ how well the gradient points home, up to 1' },
   claim: 'gap <= (L*D^2/2 + (1 - gamma)*Delta) / (gamma*(k - 1) + 1) when k >= 1',
+
+  source: ['hardt2018', 'hinder2020'],
+
   proof: {
     lemmas: { descends: { invariant: 'f(x) <= f(x0)', step: { 'descent(x, x+)': '1' } } },
     invariant: 'L/2*|x - x*|^2 + (gamma*(k - 1) + 1)*gap <= L*D^2/2 + (1 - gamma)*Delta',

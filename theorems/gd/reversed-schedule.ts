@@ -11,14 +11,9 @@ export default theorem({
   summary:
     'On a smooth convex function, a schedule of $k = 2^n - 1$ step sizes gives a squared gradient norm of ' +
     '$O(L\\Delta/k^{1.27})$',
-  notes:
-    'Silver steps, with a longer one at each power of 2: 3/2, 1 + sqrt(2), sqrt(2), 4.60, ... In the opposite order ' +
-    'the same steps give gap <= L D^2/(2 r): that is gd/long-steps-gap.',
-  source: ['grimmer2024', 'kim2023, for reversal in other methods'],
 
   assumes: ['convex', 'smooth(L)', 'bounded-below'],
   method: ['r0 = 1', `h = ${longStep} if k + 1 = 2^nu2(k + 1) else ${silver}`, 'x+ = x - h/L*∇f(x)', 'r+ = r + 2*h'],
-  testRanges: { T: '1..31' },
   where: { end },
   symbols: { r: 'one and twice the sum of the steps so far, times L', end: 'a whole pattern of steps has been made' },
   claims: {
@@ -34,16 +29,20 @@ export default theorem({
       },
     },
     rate: {
+      summary: 'so that is a rate k^-1.27',
       claim: 'r >= 1.65*(k + 1)^log2(1 + sqrt(2)) when end',
       provenance: { conjectured: true },
-      summary: 'so that is a rate k^-1.27',
       tightness: { ratio: 0.99, on: scalarQuadratic(1) },
       mutants: { '(k + 1)^2': 'claims the accelerated rate O(1/k^2)' },
     },
   },
+
+  source: ['grimmer2024', 'kim2023, for reversal in other methods'],
+
   proofIdea:
     'A pattern is the one before, a long step, and a silver pattern, and its proof glues theirs together. The long ' +
     'step makes a quadratic and a linear function equally bad.',
+
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 2.88 }), { T: 7 }),
@@ -62,4 +61,9 @@ export default theorem({
       reason: 'the order that is optimal for the gap gives a larger gradient norm',
     },
   },
+  testRanges: { T: '1..31' },
+
+  notes:
+    'Silver steps, with a longer one at each power of 2: 3/2, 1 + sqrt(2), sqrt(2), 4.60, ... In the opposite order ' +
+    'the same steps give gap <= L D^2/(2 r): that is gd/long-steps-gap.',
 });

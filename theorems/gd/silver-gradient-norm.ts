@@ -13,17 +13,16 @@ export default theorem({
   summary:
     'After $k = 2^m - 1$ silver steps on a smooth convex function, the squared gradient norm is ' +
     '$O(L\\Delta/k^{1.27})$',
-  notes:
-    'At the ends of whole patterns, k = 2^m - 1. The steps add up to S - 1, and no function is worse than a straight slope.',
-  source: ['grimmer2024composing', 'grimmer2024, for steps that are slightly different'],
 
   assumes: ['convex', 'smooth(L)', 'bounded-below'],
   method: gradientDescent({ eta: `${silver}/L` }),
-  testRanges: { T: '1..31' },
   where: { end, S: '(1 + sqrt(2))^log2(k + 1)' },
   symbols: { S: 'sum of the steps and one, in units of 1/L', end: 'a whole pattern of steps has been made' },
   claim: 'gradSquared <= 2*L*Delta/(2*S - 1) when end',
+
+  source: ['grimmer2024composing', 'grimmer2024, for steps that are slightly different'],
   provenance: { published: 'grimmer2024composing' },
+
   proofIdea:
     'A pattern is two copies of the shorter one around one long step, and one inequality survives that gluing. For ' +
     '$L = 1$ and $H = S - 1$ it says that ' +
@@ -55,4 +54,8 @@ export default theorem({
       reason: 'the constant step size 1/L gives only the rate O(1/k)',
     },
   },
+  testRanges: { T: '1..31' },
+
+  notes:
+    'At the ends of whole patterns, k = 2^m - 1. The steps add up to S - 1, and no function is worse than a straight slope.',
 });

@@ -9,16 +9,6 @@ export default theorem({
   summary:
     'After $k = 2^m - 1$ silver steps, gradient descent on a smooth convex function satisfies $f(x_k) - f^* = O(L ' +
     'D^2/k^{\\log_2(1 + \\sqrt{2})})$',
-  notes:
-    'Step t = 1, 2, ... has the size (1 + (1 + sqrt(2))^(nu2(t) - 1))/L, where nu2(t) is the exponent of 2 in t: ' +
-    'sqrt(2), 2, sqrt(2), 2 + sqrt(2), ... There is no anytime guarantee: on a quadratic, a complete pattern multiplies ' +
-    'the distance by (sqrt(2) - 1)^m, and the next step by (1 + sqrt(2))^(m - 1).',
-  source: [
-    'altschuler2023, Theorem 1.1',
-    'grimmer2024composing, for the tight bound',
-    'kornowski2024, for early stopping',
-  ],
-  tier: 'core',
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent({ eta: `${silver}/L` }),
@@ -26,8 +16,8 @@ export default theorem({
   symbols: { S: 'one plus the sum of the step sizes, in units of 1/L', end: 'k + 1 is a power of 2' },
   claims: {
     published: {
-      claim: 'gap <= L*D^2 / (1 + sqrt(4*S^2 - 3)) when end',
       summary: 'the rate O(1/k^1.27), without momentum',
+      claim: 'gap <= L*D^2 / (1 + sqrt(4*S^2 - 3)) when end',
       provenance: { published: 'altschuler2023, Theorem 1.1' },
       mutants: {
         'L*D^2 / (2*k^2)': 'claims the accelerated rate O(1/k^2)',
@@ -54,8 +44,8 @@ export default theorem({
       },
     },
     exact: {
-      claim: 'gap <= L*D^2 / (4*S - 2) when end',
       summary: 'the tight bound',
+      claim: 'gap <= L*D^2 / (4*S - 2) when end',
       provenance: { published: 'grimmer2024composing' },
       // The Huber function whose linear part contains all iterates, and ends at 1/(2 S - 1).
       tightness: {
@@ -67,8 +57,8 @@ export default theorem({
       mutants: { 'L*D^2 / (4*S)': 'omits the term -2 from the denominator' },
     },
     stoppedEarly: {
-      claim: 'gap <= (3 - 2*sqrt(2))/2*L*D^2 when k == 2 or k == 4 or k == 8',
       summary: 'one step after the end of a pattern, the tight bound does not decrease with k',
+      claim: 'gap <= (3 - 2*sqrt(2))/2*L*D^2 when k == 2 or k == 4 or k == 8',
       provenance: { conjectured: true },
       tightness: { ratio: 1, on: [2, 4, 8].map(scalarQuadratic) },
       mutants: {
@@ -77,9 +67,9 @@ export default theorem({
       },
     },
     quadratic: {
-      claim: 'dist = (sqrt(2) - 1)*D when k >= 2 and k == 2^nu2(k)',
-      assumes: ['isotropic(L)'],
       summary: 'on a quadratic, this happens after patterns of every length',
+      assumes: ['isotropic(L)'],
+      claim: 'dist = (sqrt(2) - 1)*D when k >= 2 and k == 2^nu2(k)',
       provenance: { conjectured: true },
       mutants: {
         'D/k': {
@@ -89,13 +79,26 @@ export default theorem({
       },
     },
   },
+
+  source: [
+    'altschuler2023, Theorem 1.1',
+    'grimmer2024composing, for the tight bound',
+    'kornowski2024, for early stopping',
+  ],
+
   proofIdea:
     'Short steps are slow on flat functions and long ones overshoot on steep ones, but no function is bad for both. ' +
     'A pattern is two copies of the shorter one around one long step. Its proof glues their proofs together, and ' +
     'gains $1 + \\sqrt{2}$ where the steps double.',
 
-  testRanges: { T: '1..32' },
   examples: [...tabulate(5, (m) => scalarQuadratic(pow(2, m + 1))), isotropic()],
+  testRanges: { T: '1..32' },
+
+  notes:
+    'Step t = 1, 2, ... has the size (1 + (1 + sqrt(2))^(nu2(t) - 1))/L, where nu2(t) is the exponent of 2 in t: ' +
+    'sqrt(2), 2, sqrt(2), 2 + sqrt(2), ... There is no anytime guarantee: on a quadratic, a complete pattern multiplies ' +
+    'the distance by (sqrt(2) - 1)^m, and the next step by (1 + sqrt(2))^(m - 1).',
+  tier: 'core',
 });
 
 function scalarQuadratic(T: number) {

@@ -16,8 +16,6 @@ export default theorem({
   summary:
     'For $\\eta < 2/L$, the worst-case gap has a closed form that decays like $L D^2 \\max(1 - \\eta\\mu, \\eta L ' +
     '- 1)^{2k}$',
-  notes: 'Where mu tends to 0 it becomes the L D^2/(4 k h + 2) of convex losses.',
-  source: ['taylor2017', 'kim2024'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
@@ -25,7 +23,10 @@ export default theorem({
   when: 'mu < L',
   symbols: { q: 'inverse condition number' },
   claim: 'gap <= L*D^2/2*max(q/(q - 1 + (1 - q*h)^(-2*k)), (1 - h)^(2*k)) when k >= 1',
+
+  source: ['taylor2017', 'kim2024'],
   provenance: { published: 'kim2024' },
+
   proofIdea:
     'Long steps are worst on the quadratic of curvature $L$. Short ones are worst on a function of curvature $\\mu$ ' +
     'with a steep core that the run just fails to reach. That nothing is worse takes a long weighted sum of the ' +
@@ -44,4 +45,6 @@ export default theorem({
     },
     smooth: { counterexample: on(largestCurvature, { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
   },
+
+  notes: 'Where mu tends to 0 it becomes the L D^2/(4 k h + 2) of convex losses.',
 });

@@ -13,16 +13,17 @@ export default theorem({
   summary:
     'Alternating a small and a large step size contracts the distance by $\\frac{R - L}{R - L + 2\\mu}$ per pair, ' +
     'with $R = \\sqrt{L^2 + (L - \\mu)^2}$, which beats every constant step size',
-  notes: 'A pair leaves 0.633 of the distance for a condition number of 10, where the best constant step leaves 0.669.',
-  source: 'altschuler2023hedging',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: alternate(shortStep, longStep),
   parameters: { R: 'sqrt(L^2 + (L - mu)^2)' },
-  symbols: { R: 'tunes the pair: the flattest and the steepest parabola are equally bad [F/X^2]' },
   when: 'mu < L',
+  symbols: { R: 'tunes the pair: the flattest and the steepest parabola are equally bad [F/X^2]' },
   claim: 'dist <= ((R - L)/(R - L + 2*mu))^(k/2)*D when mod(k, 2) == 0',
+
+  source: 'altschuler2023hedging',
   provenance: { published: 'altschuler2023hedging' },
+
   proofIdea:
     'A short step is slow on flat functions and a long one overshoots on steep ones. Convexity keeps a function ' +
     'from being the worst for both in turn.',
@@ -43,4 +44,6 @@ export default theorem({
       reason: 'the best constant step size contracts more slowly',
     },
   },
+
+  notes: 'A pair leaves 0.633 of the distance for a condition number of 10, where the best constant step leaves 0.669.',
 });

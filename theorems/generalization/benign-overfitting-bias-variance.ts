@@ -6,11 +6,10 @@ export default theorem({
   summary:
     'Given the inputs, the excess risk of the minimum-norm interpolant is the bias outside their span plus ' +
     'the variance $s^2\\,\\mathrm{tr}(X^{+\\top}SX^+)$',
+
   setting:
     'Let the shortest weights $w$ fit given inputs, whose labels are linear in them with independent noise of mean ' +
     '0 and variance $s^2$. The left side is their excess risk on fresh inputs of covariance $S$.',
-  source: 'bartlett2020',
-
   parameters: {
     n: '1..inf',
     d: '4..inf',
@@ -19,7 +18,6 @@ export default theorem({
     A: '(-inf, inf)^(d x d)',
     s: '(0, inf)',
   },
-  testRanges: { n: '1..4', d: '4..6', X: '[-1, 1]^(n x d)', b: '[-1, 1]^d', A: '[-1, 1]^(d x d)', s: '[0.1, 3]' },
   where: { xi: '~ signs^n', w: 'pinv(X)*(X*b + s*xi)', Q: 'I - pinv(X)*X', S: "A'*A" },
   symbols: {
     n: 'examples',
@@ -34,7 +32,10 @@ export default theorem({
     A: 'any matrix',
   },
   claim: "E[(w - b)'*S*(w - b)] = b'*Q*S*Q*b + s^2*tr(pinv(X)'*S*pinv(X))",
+
+  source: 'bartlett2020',
   provenance: { derived: 'w - b = -Q b + s pinv(X) xi, and the noise has mean 0 and covariance I.' },
+
   proofIdea:
     'The fit is linear in the labels, so its error is that without noise plus the fit of the noise. The noise has ' +
     'mean 0, and the mixed term vanishes.',
@@ -56,4 +57,5 @@ export default theorem({
       reason: 'all labels have the same noise, which changes the variance term',
     },
   },
+  testRanges: { n: '1..4', d: '4..6', X: '[-1, 1]^(n x d)', b: '[-1, 1]^d', A: '[-1, 1]^(d x d)', s: '[0.1, 3]' },
 });

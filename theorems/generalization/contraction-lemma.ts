@@ -8,11 +8,8 @@ export default theorem({
   title: 'Ledoux-Talagrand contraction lemma',
   summary:
     'Composing a function class with a $G$-Lipschitz function multiplies its Rademacher complexity by at most $G$',
-  setting: 'Let model $h$ of a class have the output $a_{hi}$ on point $i$, and let $\\phi$ be $G$-Lipschitz.',
-  notes:
-    'On finitely many outputs, every G-Lipschitz function is such a minimum of cones. With the absolute value of the correlation the lemma needs phi(0) = 0, and a factor 2.',
-  source: 'ledoux1991, Theorem 4.12',
 
+  setting: 'Let model $h$ of a class have the output $a_{hi}$ on point $i$, and let $\\phi$ be $G$-Lipschitz.',
   parameters: {
     m: '2..inf',
     n: '1..inf',
@@ -22,7 +19,6 @@ export default theorem({
     c: '(-inf, inf)^K',
     G: '(0, inf)',
   },
-  testRanges: { m: '2..4', n: '1..4', a: '[-3, 3]^(m x n)', K: '1..4', b: '[-2, 2]^K', c: '[-3, 3]^K', G: '[0.1, 4]' },
   where: { sigma: '~ signs^n', 'phi(t)': 'min_l (b_l + G*|t - c_l|)' },
   symbols: {
     m: 'models',
@@ -36,8 +32,11 @@ export default theorem({
     c: 'their places',
   },
   claim: 'E[max_h sum_i sigma_i*phi(a_hi)] <= G*E[max_h sum_i sigma_i*a_hi]',
-  provenance: { published: 'ledoux1991, Theorem 4.12' },
   scale: '1',
+
+  source: 'ledoux1991, Theorem 4.12',
+  provenance: { published: 'ledoux1991, Theorem 4.12' },
+
   proofIdea:
     'Take one example at a time. The mean over its sign is a maximum over two models, in which the function enters ' +
     'by the difference of its values. That is at most $G$ times the difference of theirs.',
@@ -57,4 +56,8 @@ export default theorem({
       reason: 'the sign function is discontinuous, and amplifies small differences',
     },
   },
+  testRanges: { m: '2..4', n: '1..4', a: '[-3, 3]^(m x n)', K: '1..4', b: '[-2, 2]^K', c: '[-3, 3]^K', G: '[0.1, 4]' },
+
+  notes:
+    'On finitely many outputs, every G-Lipschitz function is such a minimum of cones. With the absolute value of the correlation the lemma needs phi(0) = 0, and a factor 2.',
 });

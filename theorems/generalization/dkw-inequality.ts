@@ -18,14 +18,10 @@ export default theorem({
   summary:
     'The empirical distribution function of $n$ independent samples satisfies $\\mathbb{P}[\\sup_x |F_n(x) - ' +
     'F(x)| \\ge t] \\le 2e^{-2nt^2}$',
+
   setting:
     'Let $F_n(x)$ be the fraction of $n$ independent examples on a line that are at most $x$, and $F(x)$ the ' +
     'probability of that event.',
-  notes:
-    'Neither the logarithm nor the large constant of the Vapnik-Chervonenkis inequality is needed. The risks of ' +
-    'threshold classifiers obey it if the labels come from a threshold; with noisy labels they need not.',
-  source: 'massart1990',
-
   computation: thresholds,
   parameters: { n: '1..50', t: '[0.05, 0.4]' },
   symbols: {
@@ -34,7 +30,10 @@ export default theorem({
     tail: '$\\mathbb{P}[\\sup_x |F_n(x) - F(x)| \\ge t]$ probability that the fraction of examples below some x is off by t',
   },
   claim: 'tail <= 2*exp(-2*n*t^2)',
+
+  source: 'massart1990',
   provenance: { published: 'massart1990' },
+
   proofIdea:
     'Uniform points are the worst case. The probability that their empirical distribution function ever gets $t$ ' +
     'ahead is an explicit sum, over the positions where it last does. Massart bounds it by that for a Brownian ' +
@@ -55,4 +54,8 @@ export default theorem({
       reason: 'with copies of one example, the deviation is at least 1/2',
     },
   },
+
+  notes:
+    'Neither the logarithm nor the large constant of the Vapnik-Chervonenkis inequality is needed. The risks of ' +
+    'threshold classifiers obey it if the labels come from a threshold; with noisy labels they need not.',
 });

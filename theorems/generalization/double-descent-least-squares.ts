@@ -23,19 +23,14 @@ export default theorem({
   summary:
     'With $n$ Gaussian examples in $d > n + 1$ dimensions, the minimum-norm interpolant has the expected ' +
     'error $1 - \\frac{n}{d} + \\frac{\\sigma^2n}{d - n - 1}$',
+
   setting:
     'Let the shortest weights fit $n$ independent examples with $d$ independent standard normal features as well as ' +
     'possible, where $|n - d| \\ge 5$. Labels are linear in the features, with true weights of norm 1 and noise of ' +
     'standard deviation $\\sigma$.',
-  notes:
-    'The true weights have length 1. Where n and d differ by 1 at most the mean error is infinite, and its part ' +
-    'from noise falls on both sides. So more examples can hurt: with fewer of them than features, n/(d - n - 1) ' +
-    'grows with n. If n and d differ by 2 or 3 only, the error has a mean but no variance, and is not tried here.',
-  source: ['hastie2022', 'breiman1983', 'belkin2020'],
-
   computation: minimumNormFit,
   parameters: { n: '1..inf', d: '1..inf', sigma: '(0, inf)' },
-  testRanges: { n: '1..12', d: '1..16', sigma: '[0.1, 3]' },
+  where: { s: 'min(n, d)', m: 'abs(n - d)', V: 's*(s*(m - 2) + 2)/(m*(m - 1)*(m - 3))' },
   when: 'abs(n - d) >= 5',
   symbols: {
     n: 'number of examples',
@@ -44,12 +39,11 @@ export default theorem({
     risk: '$\\|\\hat\\beta - \\beta\\|^2$ squared error of the least-norm fit, in the mean over that noise',
     V: 'mean square of what noise of deviation 1 adds to it',
   },
-  where: { s: 'min(n, d)', m: 'abs(n - d)', V: 's*(s*(m - 2) + 2)/(m*(m - 1)*(m - 3))' },
   claims: {
     modern: {
       claim: 'E[risk] = 1 - n/d + sigma^2*n/(d - n - 1) when d > n',
-      provenance: { published: 'belkin2020' },
       samplingBound: 'risk >= 0 and E[risk^2] <= (sqrt(m*(m + 2)/(d*(d + 2))) + sigma^2*sqrt(V))^2',
+      provenance: { published: 'belkin2020' },
       mutants: {
         '1 - n/d + sigma^2*d/(d - n - 1)': {
           counterexample: regression(4, 12, 3),
@@ -67,8 +61,8 @@ export default theorem({
     },
     classical: {
       claim: 'E[risk] = sigma^2*d/(n - d - 1) when n > d',
-      provenance: { published: 'belkin2020' },
       samplingBound: 'risk >= 0 and E[risk^2] <= sigma^4*V',
+      provenance: { published: 'belkin2020' },
       mutants: {
         'sigma^2*d/(n - d)': {
           counterexample: regression(8, 2, 1),
@@ -77,11 +71,14 @@ export default theorem({
       },
     },
   },
+
+  source: ['hastie2022', 'breiman1983', 'belkin2020'],
+
   proofIdea:
     'The fit misses the part of the true weights outside the span of the examples, a random subspace: on average ' +
     '$1 - n/d$ of their square. Noise adds $\\sigma^2$ times the trace of the inverse of $XX^T$, which has a ' +
     'Wishart distribution. The mean of that inverse is $I/(d - n - 1)$.',
-  examples: regression(4, 12, 1),
+
   without: {
     'normal features': {
       variant: { heavy: true },
@@ -89,4 +86,11 @@ export default theorem({
       reason: 'heavier-tailed features of the same variance give another risk',
     },
   },
+  examples: regression(4, 12, 1),
+  testRanges: { n: '1..12', d: '1..16', sigma: '[0.1, 3]' },
+
+  notes:
+    'The true weights have length 1. Where n and d differ by 1 at most the mean error is infinite, and its part ' +
+    'from noise falls on both sides. So more examples can hurt: with fewer of them than features, n/(d - n - 1) ' +
+    'grows with n. If n and d differ by 2 or 3 only, the error has a mean but no variance, and is not tried here.',
 });

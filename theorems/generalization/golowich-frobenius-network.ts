@@ -59,13 +59,10 @@ export default theorem({
   summary:
     'ReLU networks of depth $N$ with Frobenius norms $M_l$ have a Rademacher complexity of at most ' +
     '$R(\\sqrt{2N\\log 2} + 1)\\prod_l M_l/\\sqrt{n}$, at any width',
+
   setting:
     'Let ReLU networks of $N$ layers of any width, without biases, whose $l$-th matrix has a Frobenius norm of at ' +
     'most $M_l$, try to follow fair signs $\\sigma$ on $n$ points.',
-  notes:
-    'The maximum is tried over all networks with one unit in each layer, which is exact for two layers, and over some wide ones.',
-  source: 'golowich2018, Theorem 1',
-
   computation: networks,
   symbols: {
     n: 'number of points',
@@ -75,7 +72,10 @@ export default theorem({
     fit: '$\\mathbb{E}[\\max_h \\frac{1}{n} \\sum_i \\sigma_i h(X_i)]$ mean of the best correlation of a network with fair signs',
   },
   claim: 'fit <= R*(sqrt(2*log(2)*N) + 1)*norms/sqrt(n)',
+
+  source: 'golowich2018, Theorem 1',
   provenance: { published: 'golowich2018, Theorem 1' },
+
   proofIdea:
     'A layer does best by spending all its norm on one unit, and the contraction lemma removes that unit at a ' +
     'factor 2. Done inside an exponential, these factors end up under a logarithm and a square root.',
@@ -95,4 +95,7 @@ export default theorem({
       reason: 'a bias contributes to the output however small the weights are',
     },
   },
+
+  notes:
+    'The maximum is tried over all networks with one unit in each layer, which is exact for two layers, and over some wide ones.',
 });

@@ -33,15 +33,10 @@ export default theorem({
   summary:
     'With gradients bounded by $G$ and Gaussian noise of variance $s^2$, $K$ steps reveal at most ' +
     '$\\frac{Kd}{2}\\log(1 + \\frac{\\eta^2G^2}{ds^2})$ nats about the training set',
+
   setting:
     'Let $K$ steps of SGD on a random training set $S$ have gradients of norm at most $G$, and let each add normal ' +
     'noise of standard deviation $s$ to all $d$ weights. Let $W$ be their path.',
-  notes:
-    'For any loss with gradients of length at most G, in d dimensions. The left side is the mutual information of the ' +
-    'training set and the whole path; the last weights tell no more. With generalization/information-xu-raginsky-selection this ' +
-    'bounds the generalization gap of Langevin dynamics.',
-  source: 'pensia2018, Theorem 1',
-
   computation: noisySgd,
   parameters: { K: '1..6', eta: '[0.05, 1]', s: '[0.1, 3]' },
   symbols: {
@@ -54,8 +49,11 @@ export default theorem({
     told: '$I$ what the path W tells of the training set S: the KL divergence of S given W from S, in nats',
   },
   claim: 'E[told] <= K*d/2*log(1 + eta^2*G^2/(d*s^2))',
-  provenance: { published: 'pensia2018, Theorem 1' },
   samplingBound: '0 <= told <= n*log(2)',
+
+  source: 'pensia2018, Theorem 1',
+  provenance: { published: 'pensia2018, Theorem 1' },
+
   proofIdea:
     'Given the weights before it, a step is a signal of power at most $\\eta^2G^2$ in $d$ channels with normal ' +
     'noise. These carry no more than Shannon’s capacity. By the chain rule, what the steps tell adds up.',
@@ -74,4 +72,9 @@ export default theorem({
       reason: 'with a third of the noise, the iterates reveal more about the sample',
     },
   },
+
+  notes:
+    'For any loss with gradients of length at most G, in d dimensions. The left side is the mutual information of the ' +
+    'training set and the whole path; the last weights tell no more. With generalization/information-xu-raginsky-selection this ' +
+    'bounds the generalization gap of Langevin dynamics.',
 });

@@ -6,14 +6,9 @@ export default theorem({
   summary:
     'For $\\sigma$-sub-Gaussian losses and $n$ examples, the expected generalization gap is at most ' +
     '$\\sqrt{2\\sigma^2 I(S; W)/n}$ in absolute value',
+
   setting:
     'Let any rule, random or not, choose one of $m$ models from $n$ independent examples, with losses in $[0, 1]$.',
-  notes:
-    'The bound holds for any randomized learning rule. In the tests the examples are coin tosses and the rule ' +
-    'is any function of the number of heads, so that both sides are computed exactly.',
-  source: 'xu2017, Theorem 1',
-  tier: 'core',
-
   parameters: {
     m: '2..inf',
     N: '2..inf',
@@ -46,14 +41,16 @@ export default theorem({
     I: 'mutual information of the output and the sample, in nats',
   },
   claim: 'G^2 <= 2*sigma^2*I/n',
-  provenance: { published: 'xu2017, Theorem 1' },
   scale: '1e-3',
+
+  source: 'xu2017, Theorem 1',
+  provenance: { published: 'xu2017, Theorem 1' },
+
   proofIdea:
     'For a model chosen without the data, the gap has mean 0 and normal tails. By the inequality of Donsker and ' +
     'Varadhan, a change of the distribution moves such a mean by at most the square root of the relative entropy. ' +
     'That entropy is the information.',
 
-  testRanges: { m: '2..4', N: '2..9', p: '[0.05, 0.95]', a: '[-6, 6]^(N x m)' },
   tightness: { ratio: 1, on: weakPreference() },
   mutants: { 'sigma^2*I/n': 'half the bound', '2*sigma^2*I/n^2': 'claims the rate O(1/n)' },
   without: {
@@ -66,6 +63,12 @@ export default theorem({
       reason: 'with n copies of one example, the gap does not decrease with n',
     },
   },
+  testRanges: { m: '2..4', N: '2..9', p: '[0.05, 0.95]', a: '[-6, 6]^(N x m)' },
+
+  notes:
+    'The bound holds for any randomized learning rule. In the tests the examples are coin tosses and the rule ' +
+    'is any function of the number of heads, so that both sides are computed exactly.',
+  tier: 'core',
 });
 
 /** Two hypotheses that each fit one outcome, and a rule that slightly prefers the better one. */

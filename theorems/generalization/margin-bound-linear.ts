@@ -28,16 +28,10 @@ export default theorem({
   summary:
     'For inputs and weights of norm at most 1, with probability $1 - \\delta$ every linear classifier has a ' +
     'risk of at most $\\hat R_\\gamma + \\frac{2}{\\gamma\\sqrt{n}} + \\sqrt{\\frac{\\log(1/\\delta)}{2n}}$',
+
   setting:
     'Let linear classifiers with weights of norm at most 1 be evaluated on $n$ independent examples of norm at most ' +
     '1.',
-  notes:
-    'The tests use orthogonal inputs and two learned classifiers. The spectrally normalized bound of ' +
-    'Bartlett, Foster and Telgarsky extends this to networks, but its constants keep it above 1 at every ' +
-    'sample size that can be simulated, so no test of it could fail.',
-  source: ['mohri2018', 'koltchinskii2002'],
-  tier: 'core',
-
   computation: classifiers,
   parameters: { n: '1..inf', margin: '(0, 1]', delta: '(0, 1)' },
   symbols: {
@@ -48,13 +42,14 @@ export default theorem({
     ramp: '$\\hat R_\\gamma$ mean ramp loss on the examples: 1 up to the margin 0, 0 from gamma on, linear between',
   },
   claim: 'P[for all model: risk <= ramp + 2/(margin*sqrt(n)) + sqrt(log(1/delta)/(2*n))] >= 1 - delta',
+
+  source: ['mohri2018', 'koltchinskii2002'],
   provenance: { published: 'mohri2018' },
+
   proofIdea:
     'The ramp loss lies above the error, and has the slope $1/\\gamma$. By the contraction lemma its fit to random ' +
     'signs is at most $1/(\\gamma\\sqrt{n})$. Symmetrization and McDiarmid’s inequality turn that into the bound.',
 
-  testRanges: { n: '1..100', margin: '[0.05, 1]', delta: '{0.2, 0.1}' },
-  examples: orthonormalInputs(400, 100, 0.1),
   mutants: {
     'ramp + sqrt(log(1/delta)/(2*n))': 'omits the Rademacher complexity term',
     'ramp + 2/sqrt(n) + sqrt(log(1/delta)/(2*n))': 'omits the factor 1/margin',
@@ -72,6 +67,14 @@ export default theorem({
       reason: '100 copies of one input are fitted perfectly, but the risk stays near 1',
     },
   },
+  examples: orthonormalInputs(400, 100, 0.1),
+  testRanges: { n: '1..100', margin: '[0.05, 1]', delta: '{0.2, 0.1}' },
+
+  notes:
+    'The tests use orthogonal inputs and two learned classifiers. The spectrally normalized bound of ' +
+    'Bartlett, Foster and Telgarsky extends this to networks, but its constants keep it above 1 at every ' +
+    'sample size that can be simulated, so no test of it could fail.',
+  tier: 'core',
 });
 
 function orthonormalInputs(inputs: number, n: number, margin: number) {

@@ -9,11 +9,9 @@ export default theorem({
   summary:
     '$N$ vectors in $\\mathbb{R}^n$ within a ball of radius $r$ have a Rademacher complexity of at most ' +
     '$r\\sqrt{2\\log N}/n$',
-  setting: 'Let $a_1, \\dots, a_N$ be vectors with $n$ entries, and $\\sigma$ a vector of independent fair signs.',
-  source: ['massart2000', 'shalev2014'],
 
+  setting: 'Let $a_1, \\dots, a_N$ be vectors with $n$ entries, and $\\sigma$ a vector of independent fair signs.',
   parameters: { N: '2..inf', n: '1..inf', a: '(-inf, inf)^(N x n)', c: '(-inf, inf)^n' },
-  testRanges: { N: '2..8', n: '1..6', a: '[-1, 1]^(N x n)', c: '[-1, 1]^n' },
   where: { sigma: '~ signs^n', r: 'max_j |a_j - c|' },
   symbols: {
     N: 'models',
@@ -24,8 +22,11 @@ export default theorem({
     sigma: '$\\sigma$ fair signs',
   },
   claim: 'E[max_j (<sigma, a_j>/n)] <= r*sqrt(2*log(N))/n',
-  provenance: { published: 'massart2000' },
   scale: '|a|_F',
+
+  source: ['massart2000', 'shalev2014'],
+  provenance: { published: 'massart2000' },
+
   proofIdea:
     'The exponential of the maximum is at most the sum of the $N$ exponentials. Hoeffding’s lemma bounds the mean ' +
     'of each. Take the logarithm, and the best scale.',
@@ -46,4 +47,5 @@ export default theorem({
       reason: 'if all signs are equal, the terms do not cancel',
     },
   },
+  testRanges: { N: '2..8', n: '1..6', a: '[-1, 1]^(N x n)', c: '[-1, 1]^n' },
 });

@@ -4,15 +4,10 @@ export default theorem({
   title: 'McDiarmid’s bounded differences inequality',
   summary:
     'If replacing the $i$-th of $n$ independent variables changes $F$ by at most $c_i$, then $\\mathbb{P}[F - \\mathbb{E}[F] \\ge t] \\le \\exp(-2t^2/\\sum_i c_i^2)$',
+
   setting:
     'Let $F$ be a function of $n$ independent variables with mean $\\mu$, which changes by at most $c_i$ when the ' +
     '$i$-th variable is replaced. Outcome $s$ has the probability $p_s$.',
-  notes:
-    'The tests use arbitrary functions of variables with finitely many values, so both sides are exact. For a sum of ' +
-    'bounded terms this is Hoeffding’s inequality.',
-  source: 'mcdiarmid1989',
-  tier: 'core',
-
   parameters: {
     n: '1..inf',
     m: '2..inf',
@@ -56,16 +51,19 @@ export default theorem({
       },
     },
     moments: {
-      claim: 'log(<p, exp(lambda*(F - mu))>) <= lambda^2*|c|^2/8',
       summary: 'F is sub-Gaussian',
+      claim: 'log(<p, exp(lambda*(F - mu))>) <= lambda^2*|c|^2/8',
+      scale: '1',
       provenance: {
         derived:
           'Apply Hoeffding’s lemma to each increment of the Doob martingale, whose conditional range is at most c_i.',
       },
-      scale: '1',
       tightness: { ratio: 1, on: oneFairCoin() },
     },
   },
+
+  source: 'mcdiarmid1989',
+
   proofIdea:
     'Reveal the variables one at a time. The conditional expectations of $F$ form a martingale whose $i$-th ' +
     'increment has a range of at most $c_i$. Hoeffding’s lemma bounds its moment generating function, and the ' +
@@ -80,6 +78,11 @@ export default theorem({
     t: '[0.01, 0.8]',
     lambda: '[0.1, 5]',
   },
+
+  notes:
+    'The tests use arbitrary functions of variables with finitely many values, so both sides are exact. For a sum of ' +
+    'bounded terms this is Hoeffding’s inequality.',
+  tier: 'core',
 });
 
 function oneFairCoin() {

@@ -18,13 +18,10 @@ export default theorem({
   summary:
     'For losses in $[0, 1]$ and a fixed $C > 0$, with probability $1 - \\delta$ every posterior satisfies $R ' +
     '\\le \\frac{1 - \\exp(-C\\hat R - (\\mathrm{KL} + \\log(1/\\delta))/n)}{1 - e^{-C}}$',
+
   setting:
     'Let models be drawn from a posterior $Q$, which may depend on $n$ independent examples. Let losses lie in ' +
     '$[0, 1]$, and the prior be fixed before.',
-  notes: 'The tests use Gibbs and point posteriors on finite classes, and Gaussian posteriors on linear classifiers.',
-  source: ['catoni2007'],
-  tier: 'core',
-
   computation: posteriors,
   parameters: { m: '1..inf', n: '1..inf', delta: '(0, 1)', C: '(0, inf)' },
   symbols: {
@@ -36,14 +33,15 @@ export default theorem({
     KL: 'KL divergence of the posterior from the prior',
   },
   claim: 'P[for all Q: R <= (1 - exp(-C*r - (KL + log(1/delta))/n))/(1 - exp(-C))] >= 1 - delta',
+
+  source: ['catoni2007'],
   provenance: { published: 'catoni2007' },
+
   proofIdea:
     'For one model, a suitable exponential of risk and training error has the mean 1. So has its mean over the ' +
     'prior, and Markov’s inequality bounds that. Changing from the prior to any posterior costs their relative ' +
     'entropy.',
 
-  testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1, 0.05}', C: '[0.1, 5]' },
-  examples: [independentHypotheses(0.5, 1, 4), independentHypotheses(0.5, 200, 1)],
   mutants: {
     '(1 - exp(-C*r - log(1/delta)/n))/(1 - exp(-C))':
       'omits the KL term, which accounts for selecting among the hypotheses',
@@ -59,6 +57,11 @@ export default theorem({
       reason: 'losses in [0, 2] double the risk, which can then exceed the bound',
     },
   },
+  examples: [independentHypotheses(0.5, 1, 4), independentHypotheses(0.5, 200, 1)],
+  testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1, 0.05}', C: '[0.1, 5]' },
+
+  notes: 'The tests use Gibbs and point posteriors on finite classes, and Gaussian posteriors on linear classifiers.',
+  tier: 'core',
 });
 
 function independentHypotheses(p: number, m: number, C: number) {

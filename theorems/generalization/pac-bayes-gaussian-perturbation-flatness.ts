@@ -48,16 +48,10 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, the risk under Gaussian weight noise is at most the largest training ' +
     'error within the radius $\\rho$, plus $\\tilde O(\\sqrt{(1 + k\\|w\\|^2/\\rho^2)/n})$ for $k$ weights',
+
   setting:
     'Let a classifier have $k$ weights $w$, which may depend on $n$ independent examples. Let each get normal noise ' +
     '$\\xi$ of the deviation $\\rho/(\\sqrt{k} + \\sqrt{\\log n})$.',
-  notes:
-    'The maximum is the objective of SAM. This is the argument of the source with a fixed prior. The source ' +
-    'adapts the prior to |w| by a union bound, which puts |w|^2/rho^2 inside a logarithm, and assumes that ' +
-    'the noise does not lower the risk: see generalization/pac-bayes-sam. The tests use linear classifiers.',
-  source: ['foret2021, Theorem 1', 'maurer2004'],
-  tier: 'core',
-
   computation: linearClassifier,
   parameters: { n: '8..inf', rho: '(0, inf)', k: '2..inf', delta: '(0, 1)' },
   where: { KL: 'length^2*(sqrt(k) + sqrt(log(n)))^2/(2*rho^2)' },
@@ -72,22 +66,31 @@ export default theorem({
     ballMax: '$\\max_{\\|u\\| \\le \\rho} \\hat R_{w + u}$ largest training error in the ball around w',
   },
   claim: 'P[for all length: perturbed <= ballMax + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
+
+  source: ['foret2021, Theorem 1', 'maurer2004'],
   provenance: {
     derived:
       'Apply the square-root form of Maurer’s bound to the prior N(0, s^2 I) and the posterior N(w, s^2 I), with s = rho/(sqrt(k) + sqrt(log n)). By Gaussian concentration the noise leaves the ball with probability at most 1/sqrt(n), so the empirical risk of the posterior is at most the maximum over the ball plus 1/sqrt(n).',
   },
+
   proofIdea:
     'Use the PAC-Bayes bound with this normal distribution around 0 and around the weights, whose relative entropy ' +
     'is $\\|w\\|^2$ over twice the variance. The noise leaves the ball of radius $\\rho$ with probability at most ' +
     '$1/\\sqrt{n}$. Inside, the training error is at most the largest one.',
 
-  testRanges: { n: '20..1000', rho: '[0.3, 30]', k: '2..200', delta: '{0.1, 0.05}' },
   mutants: {
     'trained + 1/sqrt(n) + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))': {
       counterexample: irisSample(1000, 12),
       reason: 'uses the training error at w instead of its maximum over the ball',
     },
   },
+  testRanges: { n: '20..1000', rho: '[0.3, 30]', k: '2..200', delta: '{0.1, 0.05}' },
+
+  notes:
+    'The maximum is the objective of SAM. This is the argument of the source with a fixed prior. The source ' +
+    'adapts the prior to |w| by a union bound, which puts |w|^2/rho^2 inside a logarithm, and assumes that ' +
+    'the noise does not lower the risk: see generalization/pac-bayes-sam. The tests use linear classifiers.',
+  tier: 'core',
 });
 
 function irisSample(n: number, rho: number) {

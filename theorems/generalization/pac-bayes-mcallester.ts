@@ -16,15 +16,10 @@ export default theorem({
   title: 'McAllester’s PAC-Bayes bound',
   summary:
     'For losses in $[0, 1]$, with probability $1 - \\delta$ every posterior satisfies $R \\le \\hat R + \\sqrt{\\frac{\\mathrm{KL} + \\log(n/\\delta) + 2}{2n - 1}}$',
+
   setting:
     'Let a prior over hypotheses with losses in $[0, 1]$ be fixed before $n$ independent examples are drawn, and ' +
     'let $Q$ range over posteriors.',
-  notes:
-    'The prior must not depend on the sample. The tests use Gibbs and point posteriors on finite classes, and ' +
-    'Gaussian posteriors on linear classifiers. generalization/pac-bayes-seeger-maurer-kl is sharper.',
-  source: 'mcallester2003',
-  tier: 'core',
-
   computation: posteriors,
   parameters: { m: '1..inf', n: '1..inf', delta: '(0, 1)' },
   symbols: {
@@ -35,14 +30,15 @@ export default theorem({
     KL: 'KL divergence of the posterior from the prior',
   },
   claim: 'P[for all Q: R <= r + sqrt((KL + log(n/delta) + 2)/(2*n - 1))] >= 1 - delta',
+
+  source: 'mcallester2003',
   provenance: { published: 'mcallester2003' },
+
   proofIdea:
     'For each hypothesis, Hoeffding’s inequality bounds the exponential moment of the squared generalization gap. ' +
     'Average over the prior and apply Markov’s inequality. The Donsker-Varadhan change of measure transfers the ' +
     'bound to every posterior, at the cost of its KL divergence.',
 
-  testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1}' },
-  examples: independentHypotheses(0.5, 200, 60),
   mutants: {
     'r + sqrt((log(n/delta) + 2)/(2*n - 1))': {
       counterexample: independentHypotheses(0.72, 2000, 6),
@@ -53,6 +49,13 @@ export default theorem({
       reason: 'claims the rate O(1/n)',
     },
   },
+  examples: independentHypotheses(0.5, 200, 60),
+  testRanges: { m: '1..200', n: '5..100', delta: '{0.2, 0.1}' },
+
+  notes:
+    'The prior must not depend on the sample. The tests use Gibbs and point posteriors on finite classes, and ' +
+    'Gaussian posteriors on linear classifiers. generalization/pac-bayes-seeger-maurer-kl is sharper.',
+  tier: 'core',
 });
 
 function independentHypotheses(p: number, m: number, n: number) {

@@ -38,7 +38,6 @@ export default theorem({
   summary:
     'If Gaussian noise on the $k$ weights does not decrease the risk, then with probability $1 - \\delta$ the risk is at most ' +
     'the largest training error within the radius $\\rho$, plus $\\tilde O(\\sqrt{(1 + k\\log(1 + \\|w\\|^2/\\rho^2))/n})$',
-  source: 'foret2021, Theorem 2',
 
   setting:
     'Let a classifier have $k$ weights $w$, which may depend on $n$ independent examples. Assume that Gaussian ' +
@@ -85,10 +84,13 @@ export default theorem({
     },
   },
 
+  source: 'foret2021, Theorem 2',
+
   proofIdea:
     'Apply a PAC-Bayes bound to a Gaussian posterior centered at $w$. A union bound over the variance of the prior ' +
     'makes the KL divergence logarithmic in $\\|w\\|$. The noise rarely leaves the ball of radius $\\rho$, in which ' +
     'the training error is at most its maximum.',
+
   testRanges: { n: '200..2000', k: '1..200', rho: '[0.01, 10]', delta: '{0.1, 0.05}' },
 
   notes:

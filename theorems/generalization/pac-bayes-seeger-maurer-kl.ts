@@ -32,14 +32,12 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, every posterior satisfies $\\mathrm{kl}(\\hat R, R) \\le (\\mathrm{KL} + ' +
     '\\log(2\\sqrt{n}/\\delta))/n$',
+
   setting:
     'Let classifiers be drawn from a posterior $Q$, which may depend on $n \\ge 8$ independent examples. Let the ' +
     'prior be fixed before.',
-  source: ['langford2001', 'maurer2004'],
-
   computation: posteriors,
   parameters: { m: '1..200', n: '8..100', delta: '(0, 1)' },
-  testRanges: { delta: '{0.2, 0.1, 0.05}' },
   symbols: {
     m: 'number of hypotheses',
     r: 'mean empirical risk of a posterior Q',
@@ -70,9 +68,9 @@ export default theorem({
       },
     },
     squareRoot: {
+      summary: 'McAllester’s form, by Pinsker’s inequality',
       claim: 'P[for all Q: R <= r + sqrt((KL + log(2*sqrt(n)/delta))/(2*n))] >= 1 - delta',
       provenance: { published: 'maurer2004' },
-      summary: 'McAllester’s form, by Pinsker’s inequality',
       mutants: {
         'r + sqrt(log(2*sqrt(n)/delta)/(2*n))': {
           counterexample: fairCoinHypotheses(2000),
@@ -81,9 +79,9 @@ export default theorem({
       },
     },
     moment: {
+      summary: 'Maurer’s lemma',
       claim: 'moment <= 2*sqrt(n)',
       provenance: { published: 'maurer2004' },
-      summary: 'Maurer’s lemma',
       mutants: {
         '1.3*sqrt(n)': {
           counterexample: independentHypotheses(0.348, 1, 60),
@@ -92,8 +90,13 @@ export default theorem({
       },
     },
   },
+
+  source: ['langford2001', 'maurer2004'],
+
   proofIdea:
     'For one model, the exponential of $n$ times the divergence of training error and risk has a mean of at most ' +
     '$2\\sqrt{n}$. So has its mean over the prior, and Markov’s inequality bounds that. Changing from the prior to ' +
     'any posterior costs their relative entropy.',
+
+  testRanges: { delta: '{0.2, 0.1, 0.05}' },
 });

@@ -9,13 +9,11 @@ export default theorem({
   title: 'Rademacher complexity of l1-bounded linear functions',
   summary:
     'For $\\|\\theta\\|_1 \\le B$ and $\\|x_i\\|_\\infty \\le R$, the Rademacher complexity is at most $BR\\sqrt{2\\log(2d)/n}$',
-  setting: 'Let linear functions with $\\|\\theta\\|_1 \\le B$ try to follow independent fair signs on $n$ points.',
-  source: ['kakade2008', 'massart2000'],
 
+  setting: 'Let linear functions with $\\|\\theta\\|_1 \\le B$ try to follow independent fair signs on $n$ points.',
   parameters: { n: '1..inf', d: '1..inf', X: '(-inf, inf)^(n x d)', B: '(0, inf)' },
-  testRanges: { n: '1..6', d: '1..8', X: '[-1, 1]^(n x d)', B: '[0.1, 10]' },
-  when: 'R > 0',
   where: { sigma: '~ signs^n', F: "B*|X'*sigma|_inf/n", R: 'max_i |X_i|_inf' },
+  when: 'R > 0',
   symbols: {
     n: 'points',
     d: 'features',
@@ -26,7 +24,10 @@ export default theorem({
     F: 'largest mean of sigma_i <theta, X_i> over these weights theta',
   },
   claim: 'E[F] <= B*R*sqrt(2*log(2*d)/n)',
+
+  source: ['kakade2008', 'massart2000'],
   provenance: { published: 'kakade2008' },
+
   proofIdea:
     'A linear function is largest on the ball at one of its $2d$ vertices. Massart’s lemma bounds the fit of so ' +
     'few.',
@@ -43,4 +44,5 @@ export default theorem({
       reason: 'weights of Euclidean norm at most B use all features at once',
     },
   },
+  testRanges: { n: '1..6', d: '1..8', X: '[-1, 1]^(n x d)', B: '[0.1, 10]' },
 });

@@ -20,21 +20,23 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, each of $m$ hypotheses that is consistent with $n$ examples has a risk of ' +
     'at most $\\log(m/\\delta)/n$',
-  setting: 'Let $m$ models, fixed before the data, be evaluated on $n$ independent examples.',
-  source: 'blumer1987',
 
+  setting: 'Let $m$ models, fixed before the data, be evaluated on $n$ independent examples.',
   computation: consistentHypotheses,
   parameters: { m: '1..inf', n: '5..100', delta: '(0, 1)' },
-  testRanges: { m: '1..100', delta: '{0.2, 0.1, 0.05}' },
   symbols: {
     m: 'number of hypotheses',
     worst: '$R$ largest risk of those that fit all examples',
   },
   claim: 'P[worst <= (log(m) + log(1/delta))/n] >= 1 - delta',
+
+  source: 'blumer1987',
   provenance: { published: 'blumer1987' },
+
   proofIdea:
     'A model with the risk $R$ fits all examples with probability at most $e^{-nR}$. Add that up over the $m$ ' +
     'models.',
+
   mutants: {
     'log(1/delta)/n': { counterexample: finiteClass(0.05, 100, 100), reason: 'omits the union bound over the class' },
     '(log(m) + log(1/delta))/(2*n)': { counterexample: finiteClass(0.05, 100, 100), reason: 'half the bound' },
@@ -55,4 +57,5 @@ export default theorem({
       reason: '100 copies of one example eliminate no more hypotheses than a single example',
     },
   },
+  testRanges: { m: '1..100', delta: '{0.2, 0.1, 0.05}' },
 });

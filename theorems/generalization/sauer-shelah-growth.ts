@@ -8,14 +8,11 @@ export default theorem({
   title: 'Sauer-Shelah lemma',
   summary:
     'A class of VC dimension $d$ labels $n$ points in at most $\\sum_{i \\le d} \\binom{n}{i} \\le (en/d)^d$ ways',
+
   setting:
     'Let a class of models label $n$ points, and let $d$ be the size of the largest set on which all labellings ' +
     'occur.',
-  notes: 'A set of points is shattered if all its labellings occur.',
-  source: ['sauer1972', 'vapnik1971'],
-
   parameters: { m: '1..inf', n: '1..5', Y: '{0, 1}^(m x n)' },
-  testRanges: { m: '1..16' },
   where: {
     'N(A)': 'sum_{h<=m} prod_{g<h} (|A*(Y_h - Y_g)| > 0)',
     'S_{j<=32,i<=n}': 'mod(floor(j/2^(i - 1)), 2)',
@@ -55,9 +52,9 @@ export default theorem({
       },
     },
     shattered: {
+      summary: 'Pajor’s form: a class shatters at least as many sets as it has labellings',
       claim: 'N(1_n) <= sum_{j<=2^n} s_j',
       provenance: { conjectured: true },
-      summary: 'Pajor’s form: a class shatters at least as many sets as it has labellings',
       tightness: { ratio: 1, on: sparseLabelings(2, 4) },
       mutants: {
         '2^d': { counterexample: sparseLabelings(2, 4), reason: 'counts only the subsets of one shattered set' },
@@ -72,7 +69,14 @@ export default theorem({
       mutants: { '(n/d)^d': { counterexample: sparseLabelings(1, 1), reason: 'omits the factor e^d' } },
     },
   },
+
+  source: ['sauer1972', 'vapnik1971'],
+
   proofIdea:
     'By induction over the points, a class shatters at least as many sets as it has labellings. No shattered set ' +
     'has more than $d$ points.',
+
+  testRanges: { m: '1..16' },
+
+  notes: 'A set of points is shattered if all its labellings occur.',
 });

@@ -7,15 +7,11 @@ export default theorem({
   summary:
     'For exchangeable data and any score, the split conformal set covers a new example with probability at ' +
     'least $1 - \\alpha$',
+
   setting:
     'Let $m - 1$ calibration scores and a new one, $s_i$, be exchangeable, and keep all answers whose score is at ' +
     'most the $r$-th smallest of the former, for $r = \\lceil (1 - \\alpha)m \\rceil$.',
-  notes:
-    'The set has all answers whose score is at most the r-th smallest of the m - 1 calibration scores. By exchangeability each of the m scores is equally likely to be the new one.',
-  source: ['vovk2005', 'angelopoulos2021'],
-
   parameters: { m: '2..inf', s: '[0, 1]^m', alpha: '(0, 1)', r: 'ceil((1 - alpha)*m)' },
-  testRanges: { m: '2..12', alpha: '[0.05, 0.6]' },
   where: { i: '~ 1..m', c_j: 's_j if j != i else 1', q: 'sort(c)', N: 'max_j sum_l (s_l == s_j)' },
   symbols: {
     m: 'examples, the new one included',
@@ -52,9 +48,9 @@ export default theorem({
       },
     },
     exact: {
+      summary: 'and without ties less than 1/m more',
       claim: 'E[1 if s_i <= q_r else 0] = r/m when N == 1',
       provenance: { published: 'angelopoulos2021' },
-      summary: 'and without ties less than 1/m more',
       mutants: {
         'when m >= 2': {
           counterexample: on(fourScores, { s: [0.5, 0.5, 0.5, 0.5] }),
@@ -63,7 +59,15 @@ export default theorem({
       },
     },
   },
+
+  source: ['vovk2005', 'angelopoulos2021'],
+
   proofIdea:
     'A score that is among the $r$ smallest of all $m$ is at most the $r$-th smallest of the others. So at least ' +
     '$r$ of the $m$ are covered, and without ties exactly $r$.',
+
+  testRanges: { m: '2..12', alpha: '[0.05, 0.6]' },
+
+  notes:
+    'The set has all answers whose score is at most the r-th smallest of the m - 1 calibration scores. By exchangeability each of the m scores is equally likely to be the new one.',
 });

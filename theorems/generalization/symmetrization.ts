@@ -40,9 +40,8 @@ const similarFunctions = twoAtomClass({ values: rows('0 1; 0 0.98') satisfies Ro
 export default theorem({
   title: 'Symmetrization lemma',
   summary: 'The expected largest generalization gap of a class is at most twice its Rademacher complexity',
-  setting: 'Let a class of models be evaluated on $n$ independent examples, with losses in $[0, 1]$.',
-  source: ['gine1984', 'bartlett2002'],
 
+  setting: 'Let a class of models be evaluated on $n$ independent examples, with losses in $[0, 1]$.',
   computation: twoAtomClass,
   symbols: {
     n: 'number of examples',
@@ -63,19 +62,23 @@ export default theorem({
       mutants: { rademacher: 'omits the factor 2', '2*rademacher/sqrt(n)': 'divides the bound by sqrt(n)' },
     },
     tail: {
+      summary: 'and rarely much more on one sample',
       claim: 'tail <= exp(-2*n*t^2)',
       provenance: {
         derived:
           'One example changes the largest gap by at most 1/n. Apply McDiarmid’s inequality and the first claim.',
       },
-      summary: 'and rarely much more on one sample',
       mutants: { 'exp(-4*n*t^2)': { counterexample: similarFunctions, reason: 'doubles the exponent' } },
     },
   },
+
+  source: ['gine1984', 'bartlett2002'],
+
   proofIdea:
     'Replace the risk by the error on a second sample, which only raises the mean maximum. Swapping examples ' +
     'between the samples does not change the distribution, and gives each difference a random sign. Split the two ' +
     'samples.',
+
   without: {
     'independent examples': {
       variant: { copies: 12 },

@@ -35,11 +35,8 @@ export default theorem({
   summary:
     'For VC dimension $d$ and $n$ examples, with probability $1 - \\delta$ all generalization gaps are at most ' +
     '$\\sqrt{\\frac{8}{n}(d\\log\\frac{2en}{d} + \\log\\frac{4}{\\delta})}$',
-  setting: 'Let all classifiers of a class of VC dimension $d$ be evaluated on the same $n$ independent examples.',
-  notes: 'Tested on unions of intervals. For thresholds without label noise, generalization/dkw-inequality is sharper.',
-  source: ['vapnik1971', 'anthony1999'],
-  tier: 'core',
 
+  setting: 'Let all classifiers of a class of VC dimension $d$ be evaluated on the same $n$ independent examples.',
   computation: sample,
   parameters: { n: '4..inf', d: '1..inf', delta: '(0, 1)' },
   when: 'd <= n',
@@ -49,13 +46,14 @@ export default theorem({
     deviation: '$\\max_h |R_h - \\hat R_h|$ largest difference of risk and training error in the class',
   },
   claim: 'P[deviation <= sqrt(8*(d*log(2*exp(1)*n/d) + log(4/delta))/n)] >= 1 - delta',
+
+  source: ['vapnik1971', 'anthony1999'],
   provenance: { published: 'anthony1999' },
+
   proofIdea:
     'Replace the risk by the error on a second sample. On both samples the class has only $(2en/d)^d$ labellings. ' +
     'Use Hoeffding’s inequality for each, and add up.',
 
-  testRanges: { n: '100..300', delta: '{0.2, 0.1}', d: '1..4' },
-  examples: on(sample({}), { n: 300, d: 2, delta: 0.2 }),
   mutants: { '(d*log(2*exp(1)*n/d) + log(4/delta))/(2*n)': 'claims the rate O(log(n)/n) of the realizable case' },
   without: {
     'a finite VC dimension': {
@@ -63,4 +61,9 @@ export default theorem({
       reason: 'the class of all finite sets contains the sample, whose deviation is 1',
     },
   },
+  examples: on(sample({}), { n: 300, d: 2, delta: 0.2 }),
+  testRanges: { n: '100..300', delta: '{0.2, 0.1}', d: '1..4' },
+
+  notes: 'Tested on unions of intervals. For thresholds without label noise, generalization/dkw-inequality is sharper.',
+  tier: 'core',
 });

@@ -19,15 +19,10 @@ export default theorem({
   summary:
     'A randomly initialized ReLU network of width $m$ and depth $N$ without biases outputs 0 on all examples ' +
     'with probability at least $1 - (1 - 2^{-m^2})^{N - 1}$, which tends to 1 with the depth',
+
   setting:
     'Let $N$ ReLU layers of width $m$ have no biases, and independent weights from a symmetric distribution with a ' +
     'density. Let $D$ be 1 if the last layer is 0 on all of some given inputs, which are not 0.',
-  notes:
-    'A dead network is a flat local minimum of every loss: small changes of the weights leave all outputs at ' +
-    '0. By the second claim, a width of log2(N/delta) keeps the probability below delta.',
-  source: ['lu2020', 'safran2018, for other bad minima'],
-  tier: 'core',
-
   computation: network,
   parameters: { m: '1..inf', N: '2..inf' },
   symbols: {
@@ -39,11 +34,11 @@ export default theorem({
   claims: {
     deep: {
       claim: 'E[dead] >= 1 - (1 - 2^(-(m^2)))^(N - 1)',
+      samplingBound: '0 <= dead <= 1',
       provenance: {
         derived:
           'The inputs of every layer after the first are nonnegative. So the network is dead if all m^2 weights of one such layer are negative, which has the probability 2^(-m^2), independently for each layer.',
       },
-      samplingBound: '0 <= dead <= 1',
       tightness: { ratio: 0.9, on: twoOppositeInputs() },
       mutants: {
         '1 - (1 - 2^(-m))^N': {
@@ -60,22 +55,30 @@ export default theorem({
       },
     },
     wide: {
-      claim: 'E[dead] <= 1 - (1 - 2^(-m))^N',
       summary: 'an upper bound on that probability',
+      claim: 'E[dead] <= 1 - (1 - 2^(-m))^N',
+      samplingBound: '0 <= dead <= 1',
       provenance: {
         derived: 'On one fixed example with a nonzero input, a layer has all units inactive with probability 2^-m.',
       },
-      samplingBound: '0 <= dead <= 1',
       tightness: { ratio: 0.9, on: singleInput() },
       mutants: { '2^(-m)': { counterexample: singleInput(), reason: 'omits the dependence on the depth' } },
     },
   },
+
+  source: ['lu2020', 'safran2018, for other bad minima'],
+
   proofIdea:
     'Behind the first layer no signal is negative. So a layer whose $m^2$ weights are all negative is off on every ' +
     'input, and this happens independently in each layer. On the other hand, an input that has come so far turns ' +
     'each unit on with probability $1/2$, so that a layer stops it with probability $2^{-m}$.',
 
   testRanges: { m: '1..3', N: '2..8' },
+
+  notes:
+    'A dead network is a flat local minimum of every loss: small changes of the weights leave all outputs at ' +
+    '0. By the second claim, a width of log2(N/delta) keeps the probability below delta.',
+  tier: 'core',
 });
 
 function twoOppositeInputs() {

@@ -71,7 +71,6 @@ export default theorem({
   summary:
     'From balanced layers with a deficiency margin $c > 0$, the loss of an $N$-layer linear network decreases ' +
     'like $\\exp(-2Nc^{2 - 2/N}t)$',
-  source: 'arora2019linear, Theorem 1',
 
   setting:
     'Let gradient flow train $N$ square linear layers from a balanced start, on half the squared distance of their ' +
@@ -85,6 +84,8 @@ export default theorem({
     c: 'deficiency margin: the smallest singular value of the target minus the initial distance to it',
   },
   claim: 'loss <= start*exp(-2*N*c^(2 - 2/N)*t) when c > 0',
+
+  source: 'arora2019linear, Theorem 1',
   provenance: {
     derived:
       'Gradient flow preserves balancedness, so each layer has the singular values of the product W to the power 1/N. The loss therefore decreases at least at the rate 2 N sigma_min(W)^(2 - 2/N). Since it decreases, sigma_min(W) stays above c.',
@@ -94,6 +95,7 @@ export default theorem({
     'Gradient flow keeps the layers balanced. The loss then decreases at a rate of at least $2N$ times the smallest ' +
     'singular value of their product to the power $2 - 2/N$. Since the loss decreases, the product never moves ' +
     'further from the target than it starts. So its smallest singular value stays above $c$.',
+
   tightness: { ratio: 0.9, on: identityTarget(3, 0.99) },
   mutants: {
     'start*exp(-4*N*c^(2 - 2/N)*t)': 'doubles the exponent of the decay',

@@ -5,17 +5,10 @@ export default theorem({
   summary:
     'After adding a unit $a\\exp(\\langle w, x\\rangle + b)$ with the penalty $\\lambda a^2/2$ to any network, ' +
     'every local minimum has $a = 0$ and fits all examples',
+
   setting:
     'Let a unit $a\\exp(\\langle w, x\\rangle + b)$ be added to any network with the errors $e$, and ' +
     '$\\lambda a^2/2$ to half the squared errors.',
-  notes:
-    'The source treats classification with a polynomial hinge loss; this is its argument for the squared loss ' +
-    'and distinct inputs. At a local minimum a = 0, so w can move at no cost, and the derivative in a must ' +
-    'vanish for all nearby w. By the second claim, with a short vector v that separates the inputs, every ' +
-    'residual is then 0. Minima can still escape to infinity.',
-  source: 'liang2018, Theorem 1',
-  tier: 'core',
-
   parameters: {
     n: '2..inf',
     d: '1..inf',
@@ -46,23 +39,23 @@ export default theorem({
   },
   claims: {
     off: {
-      claim: 'lambda*a^2 = a*∇_a L(a, w, b) - ∇_b L(a, w, b)',
       summary: 'at a critical point a = 0',
+      claim: 'lambda*a^2 = a*∇_a L(a, w, b) - ∇_b L(a, w, b)',
+      scale: '10000',
       provenance: {
         derived:
           'The unit depends on a and b only through a exp(b), so its contributions to the two derivatives cancel.',
       },
-      scale: '10000',
       mutants: { 'a*∇_a L(a, w, b)': 'omits the derivative with respect to the bias' },
     },
     fitted: {
-      claim: 'max_{0<=j<n} |∇_a L(0.0, w + j*v, b)| >= K*|e_1|',
       summary: 'a nonzero residual gives a descent direction nearby',
+      claim: 'max_{0<=j<n} |∇_a L(0.0, w + j*v, b)| >= K*|e_1|',
+      scale: '1',
       provenance: {
         derived:
           'The j-th derivative is sum_i e_i exp(<X_i, w> + b) c_i^j. Combine these with the coefficients of the polynomial prod_{i>=2} (z - c_i), whose absolute values sum to prod_{i>=2} (1 + c_i). Only the term of the first example remains.',
       },
-      scale: '1',
       tightness: { ratio: 0.99, on: on(cancelingResiduals(), { v: [0.01], e: [1, -(1 + Math.exp(0.01)) / 2] }) },
       mutants: {
         '|∇_a L(0.0, w, b)| >= K*|e_1|': {
@@ -73,6 +66,9 @@ export default theorem({
       },
     },
   },
+
+  source: 'liang2018, Theorem 1',
+
   proofIdea:
     'A change of $b$ scales the unit as one of $a$ does, so only the weight decay distinguishes their derivatives. ' +
     'At $a = 0$ the derivatives in $a$ after $j$ moves are weighted sums of the powers $c_i^j$. Combine them by the ' +
@@ -90,6 +86,13 @@ export default theorem({
     b: '[-2, 2]',
     v: '[-1, 1]^d',
   },
+
+  notes:
+    'The source treats classification with a polynomial hinge loss; this is its argument for the squared loss ' +
+    'and distinct inputs. At a local minimum a = 0, so w can move at no cost, and the derivative in a must ' +
+    'vanish for all nearby w. By the second claim, with a short vector v that separates the inputs, every ' +
+    'residual is then 0. Minima can still escape to infinity.',
+  tier: 'core',
 });
 
 /** Two examples whose residuals cancel in the derivative with respect to a. */

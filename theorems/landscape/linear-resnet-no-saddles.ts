@@ -5,7 +5,6 @@ export default theorem({
   summary:
     'If all $N$ branches have a spectral norm of at most $\\tau < 1$, the gradient in each layer is at least ' +
     '$2(1 - \\tau)^{N - 1}\\lambda_{\\min}(\\Sigma)$ times the error of the end-to-end matrix',
-  source: 'hardt2017, Theorem 2.2',
 
   setting:
     'Let the network $(I + C)(I + B)(I + A)$ fit the linear map $R$ with the squared loss, on inputs with the ' +
@@ -27,7 +26,14 @@ export default theorem({
     least: 'smallest gradient norm of a layer',
   },
   claim: 'least >= 2*(1 - tau)^2*lambdaMin(Sigma)*|error(A, B, C)|_F when tau < 1',
+
+  source: 'hardt2017, Theorem 2.2',
   provenance: { published: 'hardt2017, proof of Theorem 2.2', versionRead: 'the submission to ICLR 2017' },
+
+  proofIdea:
+    'The gradient in a layer is $2E\\Sigma$ for the error $E$, multiplied on both sides by the other layers. Each ' +
+    'of them has singular values of at least $1 - \\tau$.',
+
   tightness: { ratio: 1, on: scalarLayers(-0.5) },
   mutants: {
     '2*(1 - tau)*lambdaMin(Sigma)*|error(A, B, C)|_F': {
@@ -39,10 +45,6 @@ export default theorem({
       reason: 'claims a constant that does not depend on tau, although the plain network has a saddle at 0',
     },
   },
-
-  proofIdea:
-    'The gradient in a layer is $2E\\Sigma$ for the error $E$, multiplied on both sides by the other layers. Each ' +
-    'of them has singular values of at least $1 - \\tau$.',
   testRanges: {
     d: '1..3',
     A: '[-0.5, 0.5]^(d x d)',

@@ -6,7 +6,6 @@ export default theorem({
   summary:
     'If no affine function fits the data, the squared loss of a one-hidden-layer ReLU network with at least ' +
     'two units has a local minimum that is not global',
-  source: 'yun2019, Theorem 1',
 
   setting:
     'Let a ReLU network with one hidden layer represent the best affine fit of $n$ examples, with the residuals ' +
@@ -52,8 +51,8 @@ export default theorem({
   },
   claims: {
     local: {
-      claim: '|p - y|^2 >= |e|^2 when max_j (|X*U_j + v_j|_inf) <= 1',
       summary: 'the affine fit is a local minimum',
+      claim: '|p - y|^2 >= |e|^2 when max_j (|X*U_j + v_j|_inf) <= 1',
       provenance: {
         derived:
           'Each unit has a preactivation of at least 1 on all examples, and stays active under the perturbation. The network is then an affine function on the data, which cannot beat the least-squares fit.',
@@ -67,8 +66,8 @@ export default theorem({
       },
     },
     bad: {
-      claim: '|e|^2 - min_{j=2}^{n-1} |e - <e, q_j>/|q_j|^2*q_j|^2 >= (delta*|e|_inf/(s_n - s_1))^2/n',
       summary: 'adding a tent function of two units gives a strictly smaller loss',
+      claim: '|e|^2 - min_{j=2}^{n-1} |e - <e, q_j>/|q_j|^2*q_j|^2 >= (delta*|e|_inf/(s_n - s_1))^2/n',
       provenance: {
         derived:
           'The left side is the largest <e, q_j>^2/|q_j|^2, and |q_j|^2 <= n. The hat function of one example has kinks of total size at most 4/delta, and each tent has one of at least 4/(s_n - s_1). So the hat is an affine function plus tents with total weight at most (s_n - s_1)/delta. As e is orthogonal to affine functions, some |<e, q_j>| is at least delta |e|_inf/(s_n - s_1).',
@@ -83,11 +82,14 @@ export default theorem({
   },
   scale: '1',
 
+  source: 'yun2019, Theorem 1',
+
   proofIdea:
     'Nearby all units stay on, so the network is affine, and no affine fit is better. But the slope of ' +
     '$\\sum_i e_i\\max(x_i - t, 0)$ in $t$ jumps by $e_i$ at $x_i$, so at some input this sum is at least ' +
     '$\\delta\\|e\\|_\\infty/4$ in size. A kink there, less its chord, is a tent of height at most $(s_n - s_1)/4$. ' +
     'Fitting it gains the square of that sum over the squared norm of the tent.',
+
   testRanges: {
     m: '2..4',
     X: '[-1, 1]^(n x d)',

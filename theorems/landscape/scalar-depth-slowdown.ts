@@ -6,13 +6,14 @@ export default theorem({
   summary:
     'From weights of size at most $M < 1$, gradient descent on $(\\prod_i x_i - y)^2/2$ with $d \\ge 3$ layers ' +
     'needs at least $\\frac{M^{2 - d} - 1}{\\eta y(d - 2)}$ iterations until a weight reaches 1',
-  source: 'shamir2019',
 
   method: 'x+ = x - eta*∇f(x)',
   parameters: { d: '3..inf', x0: '[-1, 1]' },
   where: ['f(x) = (prod_i x_i - y)^2/2', 'y > 0', '0 < eta <= 1', '|x0|_inf > 0.1'],
   symbols: { d: 'number of layers', y: 'target' },
   claim: 'eta*y*(d - 2)*k >= |x0|_inf^(2 - d) - |x|_inf^(2 - d) when max_{j <= k} |x_j|_inf <= 1',
+
+  source: 'shamir2019',
   provenance: {
     derived:
       'While the largest absolute weight M is at most 1, a step with eta <= 1 increases it by at most eta y M^(d - 1). By convexity, M^(2 - d) then decreases by at most eta y (d - 2).',
@@ -21,6 +22,7 @@ export default theorem({
   proofIdea:
     'While no weight exceeds 1 in size, a step $\\eta \\le 1$ adds at most $\\eta y M^{d - 1}$ to the largest size ' +
     '$M$. By convexity that lowers $M^{2 - d}$ by at most $\\eta y(d - 2)$.',
+
   tightness: { ratio: 0.95, on: on({ y: 1, x0: tabulate(8, () => 0.6), eta: 0.1 }) },
   mutants: {
     '|x0|_inf^(2 - d)': 'omits the term of the current iterate',

@@ -7,15 +7,11 @@ export default theorem({
   summary:
     'The Hessian of the cross-entropy in the logits is at most $\\frac{1}{2}(I - 11^\\top/m)$, for any number ' +
     '$m$ of classes',
-  setting: 'Let $l$ be cross-entropy in the logits of $m$ classes, and $u$ any direction.',
-  notes: 'Its Hessian does not depend on the label. Böhning’s bound on it is the fixed matrix (I - 1 1^T/m)/2.',
-  source: ['bohning1992', 'folklore: the maximum norm'],
 
+  setting: 'Let $l$ be cross-entropy in the logits of $m$ classes, and $u$ any direction.',
   parameters: { m: '2..inf', z: '(-inf, inf)^m', u: '(-inf, inf)^m' },
-  testRanges: { m: '2..6', z: '[-5, 5]^m', u: '[-1, 1]^m' },
   where: { 'l(x)': 'log(sum_j exp(x_j)) - x_1' },
   symbols: { m: 'classes', z: 'logits', l: 'cross-entropy, if the first class is right', u: 'any direction' },
-  scale: '1',
   claims: {
     curvature: {
       claim: "u'*∇²l(z)*u <= (|u|^2 - (sum_i u_i)^2/m)/2",
@@ -36,9 +32,9 @@ export default theorem({
       },
     },
     signs: {
+      summary: 'and 1-smooth in the maximum norm, that of sign steps',
       claim: "u'*∇²l(z)*u <= |u|_inf^2",
       provenance: { derived: 'The quadratic form is the variance of the entries of u under the softmax distribution.' },
-      summary: 'and 1-smooth in the maximum norm, that of sign steps',
       tightness: { ratio: 1, on: equalLogits },
       mutants: {
         '|u|_inf^2/2': {
@@ -48,7 +44,15 @@ export default theorem({
       },
     },
   },
+  scale: '1',
+
+  source: ['bohning1992', 'folklore: the maximum norm'],
+
   proofIdea:
     'The curvature along $u$ is the variance of its entries under the predicted probabilities. A variance is at ' +
     'most a quarter of the squared range. That range is at most $\\sqrt{2}$ times the length of $u$ less its mean.',
+
+  testRanges: { m: '2..6', z: '[-5, 5]^m', u: '[-1, 1]^m' },
+
+  notes: 'Its Hessian does not depend on the label. Böhning’s bound on it is the fixed matrix (I - 1 1^T/m)/2.',
 });

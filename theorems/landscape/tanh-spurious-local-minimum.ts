@@ -5,15 +5,10 @@ export default theorem({
   summary:
     'If the labels are uncorrelated with the inputs but positively correlated with their squares, a ' +
     'one-hidden-layer tanh network of any width has a local minimum that is not global',
+
   setting:
     'Let a tanh network with one input predict $p_i = c + \\sum_j a_j\\tanh(w_jz_i + b_j)$, with $a_j \\ge 0$. Let ' +
     'the centred labels $y$ be uncorrelated with the inputs.',
-  notes:
-    'This is the construction of the source for scalar inputs, with explicit Taylor remainders. The local ' +
-    'minimum has w = 0, positive a and b, and the output 0. For Q > 0, all K_j are positive near it.',
-  source: ['ding2019', 'auer1996, for many minima of one unit'],
-  tier: 'core',
-
   parameters: {
     n: '3..inf',
     m: '1..inf',
@@ -50,8 +45,8 @@ export default theorem({
   },
   claims: {
     local: {
-      claim: '|p - y|^2 - |y|^2 >= 2*sum_j a_j*w_j^2*K_j',
       summary: 'the output 0 is a local minimum',
+      claim: '|p - y|^2 - |y|^2 >= 2*sum_j a_j*w_j^2*K_j',
       provenance: {
         derived:
           'The left side is at least -2 <y, p>. Expand each unit to second order in w_j z: the labels are orthogonal to the constant and linear terms, and the third derivative of tanh is at most 2.',
@@ -65,8 +60,8 @@ export default theorem({
       },
     },
     bad: {
-      claim: '|y|^2 - |y - <y, h>/|h|^2*h|^2 >= (w_1*max(K_1, 0))^2/|u|^2 when |w_1| > 0',
       summary: 'one unit with a negative output weight has a strictly smaller loss',
+      claim: '|y|^2 - |y - <y, h>/|h|^2*h|^2 >= (w_1*max(K_1, 0))^2/|u|^2 when |w_1| > 0',
       provenance: {
         derived:
           'The left side is <y, h>^2/|h|^2. The same expansion gives <y, h> <= -w_1^2 K_1, and |h| <= |w_1| |u| because tanh is 1-Lipschitz.',
@@ -76,6 +71,9 @@ export default theorem({
     },
   },
   scale: '1',
+
+  source: ['ding2019', 'auer1996, for many minima of one unit'],
+
   proofIdea:
     'The squared error is at least $\\|y\\|^2 - 2\\langle y, p\\rangle$. Expand each unit around its bias. The ' +
     'constant and the linear term are at a right angle to $y$, the quadratic one gives $Q$, and the third ' +
@@ -91,6 +89,11 @@ export default theorem({
     a: '[0, 2]^m',
     b: '[0.1, 2]^m',
   },
+
+  notes:
+    'This is the construction of the source for scalar inputs, with explicit Taylor remainders. The local ' +
+    'minimum has w = 0, positive a and b, and the output 0. For Q > 0, all K_j are positive near it.',
+  tier: 'core',
 });
 
 /** Three data points and two units with opposite input weights, close to the best constant fit. */

@@ -5,7 +5,6 @@ export default theorem({
   summary:
     'With three linear layers, the loss near the saddle at 0 decreases by at most $O(\\|\\theta\\|^3)$, so the ' +
     'Hessian there has no negative eigenvalue',
-  source: 'kawaguchi2016, Corollary 2.4',
 
   setting:
     'Let three square layers have the loss $\\|ABC - Y\\|_F^2/2$. The left side is how far it lies below the loss ' +
@@ -32,24 +31,27 @@ export default theorem({
       },
     },
     descent: {
-      claim: '|Y|_F^2/2 - |(t*Y)*(t*I_d)*(t*I_d) - Y|_F^2/2 >= t^3*|Y|_F^2/2',
       summary: 'the loss decreases along (A, B, C) = t (Y, I, I), so 0 is not a local minimum unless Y = 0',
+      claim: '|Y|_F^2/2 - |(t*Y)*(t*I_d)*(t*I_d) - Y|_F^2/2 >= t^3*|Y|_F^2/2',
       provenance: { derived: 'The left side equals (t^3 - t^6/2) |Y|_F^2, and t <= 1.' },
       tightness: { ratio: 1, on: nearSaddle() },
       mutants: { 't^2*|Y|_F^2/2': 'claims a quadratic decrease, as at a strict saddle' },
     },
     two: {
-      claim: '|Y|_F^2/2 - |A*B - Y|_F^2/2 <= |Y|_2*(|A|_F^2 + |B|_F^2)/2',
       summary: 'with two layers the decrease is quadratic',
+      claim: '|Y|_F^2/2 - |A*B - Y|_F^2/2 <= |Y|_2*(|A|_F^2 + |B|_F^2)/2',
       provenance: { derived: 'The same argument with two factors.' },
       tightness: { ratio: 1, on: nearSaddle() },
       mutants: { '|Y|_2*(|A|_F^2 + |B|_F^2)^(3/2)': 'claims a cubic decrease, as with three layers' },
     },
   },
 
+  source: 'kawaguchi2016, Corollary 2.4',
+
   proofIdea:
     'The loss decreases by $\\langle Y, ABC\\rangle - \\|ABC\\|_F^2/2$, which is at most the product of the norms ' +
     'of $Y$ and of the three layers. A geometric mean is at most the root mean square.',
+
   testRanges: { d: '1..3', A: '[-1, 1]^(d x d)', B: '[-1, 1]^(d x d)', C: '[-1, 1]^(d x d)', Y: '[-2, 2]^(d x d)' },
 
   notes:

@@ -64,17 +64,10 @@ export default theorem({
   summary:
     'For $\\|BA - Y\\|_F^2/2$, the Hessian has a negative eigenvalue at every critical point that is not a ' +
     'global minimum',
+
   setting:
     'Let $(A, B)$ be any critical point of $\\|BA - Y\\|_F^2/2$, with $r$ hidden units and an invertible $Y$. Then ' +
     '$BA$ has $p$ of the singular values of $Y$: let $b$ be the least of them, and $a$ the largest of the others.',
-  notes:
-    'The inputs are whitened and the target is invertible. At a critical point the product keeps some ' +
-    'singular values of the target. If it lacks one, it is a global minimum only if it has full rank r and a ' +
-    '<= b; the two claims cover all other cases. The sources show that the eigenvalue is negative, and the ' +
-    'explicit bounds are ours.',
-  source: ['baldi1989', 'kawaguchi2016'],
-  tier: 'core',
-
   computation: saddle,
   symbols: {
     r: 'hidden units',
@@ -100,8 +93,8 @@ export default theorem({
       },
     },
     free: {
-      claim: '-lowest >= a^2/(a + N^2) when p < r',
       summary: 'the case of a rank-deficient product',
+      claim: '-lowest >= a^2/(a + N^2) when p < r',
       provenance: {
         derived:
           'As p < r, one of the layers has a rank below r. By symmetry let B w = 0 for a unit vector w. In the notation of the claim `exchange`, the second derivative for E = x e_j w^T and F = y w e_j^T is at most N^2 x^2 - 2 a x y. The smallest eigenvalue of this form is -2 a^2/(N^2 + sqrt(N^4 + 4 a^2)) <= -a^2/(N^2 + a).',
@@ -121,11 +114,21 @@ export default theorem({
       },
     },
   },
+
+  source: ['baldi1989', 'kawaguchi2016'],
+
   proofIdea:
     'Turn the hidden direction that has learned $b$, in both layers, towards the singular vectors of $a$. That has ' +
     'the second derivative $-2b(a - b)$, along a move of squared norm at most $2N^2$. If $p < r$, take a hidden ' +
     'direction that $B$ ignores instead. In its two weights for $a$ the Hessian has $-a$ off the diagonal, and 0 ' +
     'and at most $N^2$ on it.',
+
+  notes:
+    'The inputs are whitened and the target is invertible. At a critical point the product keeps some ' +
+    'singular values of the target. If it lacks one, it is a global minimum only if it has full rank r and a ' +
+    '<= b; the two claims cover all other cases. The sources show that the eigenvalue is negative, and the ' +
+    'explicit bounds are ours.',
+  tier: 'core',
 });
 
 function oneHiddenUnit(learned: (0 | 1)[]) {

@@ -6,7 +6,6 @@ export default theorem({
   summary:
     'If the hidden features of the $n$ examples are linearly independent, a straight path in the output ' +
     'weights decreases the squared loss monotonically to 0',
-  source: 'venturi2019',
 
   setting:
     'Let the hidden layer of a two-layer network give linearly independent features of the examples, and let the ' +
@@ -35,14 +34,17 @@ export default theorem({
     s: 'position on the path',
   },
   claim: 'L(a + s*v) = (1 - s)^2*L(a)',
+  scale: 'L(a) + |y|^2',
+
+  source: 'venturi2019',
   provenance: {
     derived: 'H has full row rank, so H v = y - H a, and the residual along the path is 1 - s times the initial one.',
   },
-  scale: 'L(a) + |y|^2',
 
   proofIdea:
     'The features of the examples are linearly independent, so some output weights fit all labels. On the segment ' +
     'to these weights, the residuals decrease linearly.',
+
   mutants: {
     '(1 - s)*L(a)': 'claims a linear decrease along the path',
     '(1 - s)^3*L(a)': 'claims a cubic decrease along the path',

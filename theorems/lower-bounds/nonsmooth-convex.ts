@@ -8,18 +8,14 @@ export default theorem({
   summary:
     'In dimension $k + 1$ there is a convex $G$-Lipschitz function on which every method that moves in the span of ' +
     'its subgradients has $f(x_k) - f^* \\ge \\frac{G D}{\\sqrt{k + 1}}$',
-  notes:
-    'The function is G max(max_i (x - x*)_i, |x - x0| - D), where all coordinates of x0 - x* are equal. The tests ' +
-    'combine the subgradients with arbitrary weights.',
-  source: ['drori2016, Appendix A', 'nemirovski1983'],
-  tier: 'core',
 
   assumes: ['nemirovski-worst(G)', 'minimizer'],
   method: anyFirstOrder,
   claim: 'gap >= G*D/sqrt(d) when k < d',
+
+  source: ['drori2016, Appendix A', 'nemirovski1983'],
   provenance: { published: 'drori2016, Appendix A' },
 
-  testRanges: { T: '1..29' },
   proofSketch: [
     {
       statement: '<e_d, x - x0> = 0',
@@ -32,6 +28,7 @@ export default theorem({
       uses: ['nemirovski-worst'],
     },
   ],
+
   tightness: { ratio: 1, on: [nemirovskiFunction(3), nemirovskiFunction(24)] },
   mutants: {
     'G*D/sqrt(d - 1) when k < d and d > 1': 'uses the dimension d - 1',
@@ -49,6 +46,12 @@ export default theorem({
       reason: 'on the l1 norm, a single subgradient points to the minimizer',
     },
   },
+  testRanges: { T: '1..29' },
+
+  notes:
+    'The function is G max(max_i (x - x*)_i, |x - x0| - D), where all coordinates of x0 - x* are equal. The tests ' +
+    'combine the subgradients with arbitrary weights.',
+  tier: 'core',
 });
 
 function nemirovskiFunction(k: number) {

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'In dimension $2k + 1$ there is an $L$-smooth convex quadratic on which every method that moves in the span of ' +
     'its gradients has $f(x_k) - f^* \\ge \\frac{3 L D^2}{32 (k + 1)^2}$',
-  notes:
-    'The tested method minimizes f over the span of the first k gradients, so no such method has a smaller gap. ' +
-    'The bound on the distance holds for every point of that span.',
-  source: 'nesterov2018, Theorem 2.1.7',
-  tier: 'core',
 
   assumes: ['nesterov-worst(L)', 'quadratic', 'minimizer'],
   method: greedyFirstOrder,
@@ -43,20 +38,27 @@ export default theorem({
       },
     },
     distance: {
-      claim: 'distSquared >= D^2/8 when d == 2*k + 1',
       summary: 'the distance to the minimizer stays large',
+      claim: 'distSquared >= D^2/8 when d == 2*k + 1',
       provenance: { published: 'nesterov2018, Theorem 2.1.7' },
       mutants: { 'D^2/2': 'four times the lower bound' },
     },
   },
 
-  testRanges: { T: '1..11' },
+  source: 'nesterov2018, Theorem 2.1.7',
+
   without: {
     'nesterov-worst': {
       counterexample: on(quadratic({ spectrum: [1, 2, 1, 2, 1], start: [1, 1, 1, 1, 1] }), { T: 2, L: 2 }),
       reason: 'a quadratic with two distinct eigenvalues is minimized in two iterations',
     },
   },
+  testRanges: { T: '1..11' },
+
+  notes:
+    'The tested method minimizes f over the span of the first k gradients, so no such method has a smaller gap. ' +
+    'The bound on the distance holds for every point of that span.',
+  tier: 'core',
 });
 
 function nesterovFunction(k: number) {

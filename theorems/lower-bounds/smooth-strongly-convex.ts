@@ -8,12 +8,6 @@ export default theorem({
     'There is a quadratic with condition number $\\kappa$ on which every method that moves in the span of its ' +
     'gradients has $\\|x_k - x^*\\|^2 \\ge \\left(\\frac{\\sqrt{\\kappa} - 1}{\\sqrt{\\kappa} + 1}\\right)^{2k} ' +
     'D^2$, up to a factor that tends to 1 with the dimension',
-  notes:
-    'The source works in infinitely many dimensions, which cannot be tested; the claims truncate its tridiagonal ' +
-    'quadratic to d coordinates, and their last factor tends to 1 as d grows. The tested method minimizes f over ' +
-    'the span of the first k gradients.',
-  source: 'nesterov2018, Theorem 2.1.13',
-  tier: 'core',
 
   assumes: ['nesterov-worst-strongly-convex(L, mu)', 'quadratic', 'minimizer'],
   method: greedyFirstOrder,
@@ -38,17 +32,26 @@ export default theorem({
       mutants: { 'L/2*q^(2*k)*D^2*(1 - q^(2*(d - k)))': 'replaces mu by L' },
     },
   },
+
+  source: 'nesterov2018, Theorem 2.1.13',
+
   proofIdea:
     'The function couples each coordinate only to its neighbors, so each gradient reveals one more. The minimizer ' +
     'has the entries $q^i$, and all of them beyond the $k$-th are still missing.',
 
-  testRanges: { T: '1..8' },
   without: {
     'nesterov-worst-strongly-convex': {
       counterexample: on(quadratic({ spectrum: [1, 20, 1, 20], start: [1, 1, 1, 1] }), { T: 2, L: 20, mu: 1 }),
       reason: 'a quadratic with two distinct eigenvalues is minimized in two iterations',
     },
   },
+  testRanges: { T: '1..8' },
+
+  notes:
+    'The source works in infinitely many dimensions, which cannot be tested; the claims truncate its tridiagonal ' +
+    'quadratic to d coordinates, and their last factor tends to 1 as d grows. The tested method minimizes f over ' +
+    'the span of the first k gradients.',
+  tier: 'core',
 });
 
 function nesterovFunction() {

@@ -13,16 +13,11 @@ export default theorem({
   summary:
     'As the temperature $\\tau$ grows, $\\tau^2$ times the gradient of the distillation loss tends to that of ' +
     'least squares on the centered logits, with an error of $O(1/\\tau)$',
+
   setting:
     'Let a student with the logits $z$ learn the softmax $q$ of a teacher’s logits $v$ at the temperature $\\tau$, ' +
     'and answer $p$. Let $a$ and $b$ be these logits less their means.',
-  notes:
-    '(p - q)/tau is the gradient of the cross-entropy of the student to the teacher in its logits, and (a - b)/N that of half ' +
-    'the mean squared difference of the centered logits. So the loss is multiplied by tau^2 in practice; what is left is of the order 1/tau.',
-  source: 'hinton2015, Section 2.1',
-
   parameters: { N: '2..inf', z: '(-inf, inf)^N', v: '(-inf, inf)^N', tau: '(0, inf)' },
-  testRanges: { N: '2..102', z: '[-5, 5]^N', v: '[-5, 5]^N', tau: '[1, 300]' },
   where: {
     p_i: 'exp(z_i/tau)/sum_j exp(z_j/tau)',
     q_i: 'exp(v_i/tau)/sum_j exp(v_j/tau)',
@@ -42,11 +37,14 @@ export default theorem({
     M: 'the largest of these in size',
   },
   claim: '|tau*(p - q) - (a - b)/N|_inf <= M^2*exp(M/tau)/(N*tau)',
+  scale: '1',
+
+  source: 'hinton2015, Section 2.1',
   provenance: {
     derived:
       'Let u = M/tau. Then N p_i = exp(a_i/tau - c), where c = log(mean_j exp(a_j/tau)) lies in [0, u^2/2] by Jensen’s inequality and Hoeffding’s lemma. As 1 + x <= exp(x) <= 1 + x + x^2 exp(|x|)/2, the number N p_i - 1 - a_i/tau lies in [-u^2/2, u^2 exp(u)/2]. So does N q_i - 1 - b_i/tau. Their difference is at most u^2 exp(u) in absolute value. Multiply by tau/N.',
   },
-  scale: '1',
+
   proofIdea:
     '$Np_i$ is $\\exp(a_i/\\tau - c)$, where $c$ is the logarithm of the mean of $\\exp(a_j/\\tau)$. With ' +
     '$u = M/\\tau$, Jensen’s inequality and Hoeffding’s lemma put $c$ between 0 and $u^2/2$. So ' +
@@ -63,4 +61,9 @@ export default theorem({
       reason: 'omits the centering of the logits, although softmax is invariant under a common shift',
     },
   },
+  testRanges: { N: '2..102', z: '[-5, 5]^N', v: '[-5, 5]^N', tau: '[1, 300]' },
+
+  notes:
+    '(p - q)/tau is the gradient of the cross-entropy of the student to the teacher in its logits, and (a - b)/N that of half ' +
+    'the mean squared difference of the centered logits. So the loss is multiplied by tau^2 in practice; what is left is of the order 1/tau.',
 });

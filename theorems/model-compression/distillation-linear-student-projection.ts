@@ -6,7 +6,6 @@ export default theorem({
   summary:
     'From 0, gradient descent on soft labels converges linearly to the projection of a linear teacher onto ' +
     'the span of the inputs',
-  source: 'phuong2019',
 
   setting:
     'Let a logistic student $w$ take steps of the size 4 from 0, on its cross-entropy to a logistic teacher $v$. ' +
@@ -52,8 +51,8 @@ export default theorem({
   claims: {
     convergence: {
       claim: '|w_k - pinv(X)*X*v| <= (1 - mu/cosh(|v|)^2)^k*|v|',
-      provenance: { conjectured: 'the rate' },
       scale: '1',
+      provenance: { conjectured: 'the rate' },
       tightness: { ratio: 0.8, on: symmetric() },
       mutants: {
         '(1 - 2*mu/cosh(|v|)^2)^k*|v| when mu <= 1/2': 'claims the contraction factor with 2*mu in place of mu',
@@ -70,19 +69,22 @@ export default theorem({
       },
     },
     risk: {
+      summary: 'the transfer risk after m examples',
       claim:
         'E[mean_{i<=n} (1 if <u, U_i>*<v, U_i> <= 0 else 0)] <= p(beta) + p(pi/2 - beta)^m when min_i |<U_i, v>| > 0.001',
-      summary: 'the transfer risk after m examples',
       provenance: { published: 'phuong2019, Theorem 3', versionRead: 'the first author’s copy' },
       tightness: { ratio: 0.49, on: symmetric() },
       mutants: { 'p(beta)*p(pi/2 - beta)^m': 'multiplies the two probabilities instead of adding them' },
     },
   },
 
+  source: 'phuong2019',
+
   proofIdea:
     'From 0 the student stays in the span of the inputs, where only the projection of the teacher reproduces the ' +
     'soft labels. No step increases the distance to that projection, so no logit exceeds $2\\|v\\|$. In this region ' +
     'the curvature is between $\\mu/(4\\cosh^2 \\|v\\|)$ and $1/4$.',
+
   testRanges: { n: '1..4', d: '2..4', U: '[-1, 1]^(n x d)', v: '[-1, 1]^d', k: '0..40', m: '1..3' },
 
   notes:

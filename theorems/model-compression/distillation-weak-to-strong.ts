@@ -7,21 +7,17 @@ export default theorem({
   summary:
     'If a convex class contains the target $y$, its least-squares fit $s$ to a weak teacher $w$ satisfies ' +
     '$\\|s - y\\|^2 \\le \\|w - y\\|^2 - \\|w - s\\|^2$',
+
   setting:
     'Let a student answer with the point $s$ of a convex set that is nearest to the answers $w$ of its teacher, and ' +
     'let that set contain the true answers $y$.',
-  notes:
-    'The student is the least-squares fit of the teacher’s answers within its class. A convex class contains the ' +
-    'segment between that fit and the truth: so classes that are segments are the general case.',
-  source: 'charikar2024, Theorem 1',
   parameters: { d: '1..inf', p: '(-inf, inf)^d', q: '(-inf, inf)^d', b: '[0, 1]', w: '(-inf, inf)^d' },
-  testRanges: { d: '1..6', p: '[-2, 2]^d', q: '[-2, 2]^d', w: '[-4, 4]^d' },
-  when: '|q - p| > 0',
   where: {
     y: 'p + b*(q - p)',
     a: 'max(0, min(1, <w - p, q - p>/|q - p|^2))',
     s: 'p + a*(q - p)',
   },
+  when: '|q - p| > 0',
   symbols: {
     d: 'questions',
     p: 'one end of the class',
@@ -33,11 +29,15 @@ export default theorem({
     a: 'their place',
   },
   claim: '|s - y|^2 <= |w - y|^2 - |w - s|^2',
-  provenance: { published: 'charikar2024, Theorem 1' },
   scale: '|w - y|^2',
+
+  source: 'charikar2024, Theorem 1',
+  provenance: { published: 'charikar2024, Theorem 1' },
+
   proofIdea:
     'The student is the projection of the teacher on a convex set that contains the truth. The angle there is ' +
     'obtuse, so Pythagoras holds as an inequality.',
+
   tightness: { ratio: 1, on: studentsOnSegment },
   mutants: { '|w - y|^2 - 2*|w - s|^2': 'doubles the improvement over the weak teacher' },
   without: {
@@ -46,4 +46,9 @@ export default theorem({
       reason: 'the target lies outside the class of the student',
     },
   },
+  testRanges: { d: '1..6', p: '[-2, 2]^d', q: '[-2, 2]^d', w: '[-4, 4]^d' },
+
+  notes:
+    'The student is the least-squares fit of the teacher’s answers within its class. A convex class contains the ' +
+    'segment between that fit and the truth: so classes that are segments are the general case.',
 });

@@ -7,17 +7,11 @@ export default theorem({
   summary:
     'On a smooth convex loss with bounded unbiased noise, GaLore with any rank below the full one can fail to ' +
     'reduce a gradient that is smaller than the noise',
+
   setting:
     'Let each step follow the projection of a stochastic gradient on its $r < n$ leading singular vectors. Let the ' +
     'loss depend on the first entry of a square matrix, and the noise lie on the rest of the diagonal.',
-  notes:
-    'The loss is smooth and convex, the noise unbiased and bounded, and the projection is computed anew in each step. ' +
-    'The source repairs this by drawing the projection at random.',
-  source: 'he2024galore',
-
   parameters: { n: '2..inf', r: '1..inf', k: '1..inf', w: '(0, inf)', sigma: '(0, inf)', eta: '(0, inf)' },
-  testRanges: { n: '2..4', r: '1..3', k: '1..6', w: '[0.1, 3]', sigma: '[0.1, 10]', eta: '[0.01, 1]' },
-  when: 'r < n',
   where: {
     'f(X)': 'X_{1,1}^2/2',
     xi_t: '~ signs',
@@ -27,6 +21,7 @@ export default theorem({
     W_0: 'w*I_n',
     'W_{t+1}': 'W_t - eta*P_t*G_t',
   },
+  when: 'r < n',
   symbols: {
     f: 'the loss',
     xi: '$\\xi$ sign of the noise',
@@ -40,15 +35,17 @@ export default theorem({
     eta: 'step size',
   },
   claim: '∇f(W_k) = ∇f(W_0) when |∇f(W_0)|_F < sigma',
+
+  source: 'he2024galore',
   provenance: {
     derived:
       'While the first entry of W is w, the stochastic gradient is diagonal with the singular values w < sigma < ... < (n - 1) sigma. As r < n, the projection removes the first entry, so that entry of W stays w. The gradient depends on no other entry.',
   },
+
   proofIdea:
     'All $r$ leading directions of each noisy gradient are those of the noise. The projection on them removes all ' +
     'of the true gradient.',
 
-  examples: rankTwoProjection(1, 2),
   mutants: {
     '∇f(W_k) = (1 - eta)^k*∇f(W_0) when |∇f(W_0)|_F < sigma':
       'claims the contraction of gradient descent without the projection',
@@ -64,4 +61,10 @@ export default theorem({
       reason: 'without noise, the projection keeps the gradient, and the method is gradient descent',
     },
   },
+  examples: rankTwoProjection(1, 2),
+  testRanges: { n: '2..4', r: '1..3', k: '1..6', w: '[0.1, 3]', sigma: '[0.1, 10]', eta: '[0.01, 1]' },
+
+  notes:
+    'The loss is smooth and convex, the noise unbiased and bounded, and the projection is computed anew in each step. ' +
+    'The source repairs this by drawing the projection at random.',
 });

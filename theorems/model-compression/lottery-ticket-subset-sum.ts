@@ -32,7 +32,6 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, the subset sums of $O(\\log\\frac{1}{\\epsilon\\delta})$ uniform numbers in ' +
     '$[-1, 1]$ come within $\\epsilon$ of every target in $[-1/2, 1/2]$',
-  source: ['lueker1998', 'pensia2020'],
 
   setting:
     'Let numbers be drawn uniformly from $[-1, 1]$, until the sums of their subsets come within $\\epsilon$ of ' +
@@ -66,19 +65,22 @@ export default theorem({
       },
     },
     necessary: {
-      claim: 'needed >= log2(1/(2*eps))',
       summary: 'a logarithmic number is necessary',
+      claim: 'needed >= log2(1/(2*eps))',
       provenance: { derived: 'The 2^N subset sums each cover an interval of length 2 eps.' },
       tightness: { ratio: 0.97, on: binary() },
       mutants: { '1/(2*eps)': 'claims that the count grows like 1/eps instead of log(1/eps)' },
     },
   },
 
+  source: ['lueker1998', 'pensia2020'],
+
   proofIdea:
     'Let $v$ be the fraction of the targets within $\\epsilon/2$ of a sum. A new number reaches each of the others ' +
     'with probability at least $v/2$, and at most doubles $v$ if only these are moved. So the odds $(1 - v)/v$, at ' +
     'first below $1/\\epsilon$, shrink by $3/4$ on average. A target that is missed by $\\epsilon$ keeps them above ' +
     '$\\epsilon/2$, and Markov’s inequality bounds that probability.',
+
   examples: allRandom(),
   testRanges: { eps: '[0.01, 0.25]', delta: '{0.2, 0.1, 0.05}' },
 

@@ -9,14 +9,10 @@ export default theorem({
   summary:
     'At the minimum of a quadratic with Hessian $H$, pruning the weight $w_q$ and adjusting the others ' +
     'optimally increases the loss by $\\frac{w_q^2}{2(H^{-1})_{qq}}$',
+
   setting:
     'Let a quadratic loss $f$ with the Hessian $H$ have its minimum 0 at $w$, and let $z$ be any weights whose ' +
     '$q$-th is 0.',
-  notes:
-    'So the cheapest weight need not be the smallest. Setting it to 0 and leaving the others alone costs H_qq w_q^2/2, the measure ' +
-    'of optimal brain damage: as little only if no other weight shares curvature with it.',
-  source: ['hassibi1993', 'lecun1990'],
-
   parameters: {
     n: '2..inf',
     d: '2..inf',
@@ -25,9 +21,8 @@ export default theorem({
     v: '(-inf, inf)^d',
     q: '1..inf',
   },
-  testRanges: { n: '2..6', d: '2..4', X: '[-2, 2]^(n x d)', w: '[-3, 3]^d', v: '[-3, 3]^d', q: '1..4' },
-  when: ['q <= d', 'lambdaMin(H) > 0.05'],
   where: { H: "X'*X", G: 'H^-1', 'f(x)': "(x - w)'*H*(x - w)/2", z_i: '0 if i = q else v_i', s: 'w - w_q/G_qq*G_q' },
+  when: ['q <= d', 'lambdaMin(H) > 0.05'],
   symbols: {
     n: 'examples',
     d: 'weights',
@@ -54,14 +49,23 @@ export default theorem({
       },
     },
     surgeon: {
-      claim: 'f(s) = w_q^2/(2*G_qq)',
-      provenance: { published: 'hassibi1993' },
-      scale: 'H_qq*|w|^2',
       summary: 'and one change of the others costs no more',
+      claim: 'f(s) = w_q^2/(2*G_qq)',
+      scale: 'H_qq*|w|^2',
+      provenance: { published: 'hassibi1993' },
       mutants: { 'H_qq*w_q^2/2': 'uses the cost of removing the weight without adjusting the others' },
     },
   },
+
+  source: ['hassibi1993', 'lecun1990'],
+
   proofIdea:
     'For $u = z - w$ the loss is $u^THu/2$. By Cauchy-Schwarz in the metric of $H$, ' +
     '$w_q^2 = u_q^2 \\le u^THu\\,(H^{-1})_{qq}$. Equality holds along the $q$-th column of $H^{-1}$.',
+
+  testRanges: { n: '2..6', d: '2..4', X: '[-2, 2]^(n x d)', w: '[-3, 3]^d', v: '[-3, 3]^d', q: '1..4' },
+
+  notes:
+    'So the cheapest weight need not be the smallest. Setting it to 0 and leaving the others alone costs H_qq w_q^2/2, the measure ' +
+    'of optimal brain damage: as little only if no other weight shares curvature with it.',
 });

@@ -16,13 +16,10 @@ export default theorem({
   summary:
     'Under the restricted isometry property of order $3s$, iterative hard thresholding recovers an $s$-sparse ' +
     'vector at a linear rate, up to a multiple of the noise',
+
   setting:
     'Let $y = Aw + e$, where $w$ has at most $s$ entries that are not 0. Let each gradient step of size 1 on ' +
     '$\\|y - Ax\\|^2/2$ be followed by removing all but the $s$ largest weights, from 0.',
-  notes:
-    'delta is the restricted isometry constant of A of the order 3 s: the most by which A changes the squared norm of a unit vector with so many entries.',
-  source: ['blumensath2009', 'foucart2013, Theorem 6.18'],
-
   parameters: {
     a: '[0.9, 1.1]^5',
     N: '[-0.1, 0.1]^(5 x 5)',
@@ -31,7 +28,6 @@ export default theorem({
     s: '1..2',
     k: '0..inf',
   },
-  testRanges: { v: '[-2, 2]^5', e: '[-0.2, 0.2]^5', k: '0..9' },
   where: {
     A: 'diag(a) + N',
     'w_{i<=5}': 'v_i if i <= s else 0',
@@ -62,7 +58,10 @@ export default theorem({
     rho: '$\\rho$ the rate',
   },
   claim: '|x_k - w| <= rho^k*|w| + 2.18*|e|/(1 - rho) when rho < 1',
+
+  source: ['blumensath2009', 'foucart2013, Theorem 6.18'],
   provenance: { published: 'foucart2013, Theorem 6.18' },
+
   proofIdea:
     'On sparse vectors the data are nearly an isometry, so a gradient step lands near the true weights on the ' +
     'entries that matter. Keeping the largest entries makes that error larger by a constant factor at most.',
@@ -79,4 +78,8 @@ export default theorem({
       reason: 'an s-sparse iterate cannot approximate a dense signal',
     },
   },
+  testRanges: { v: '[-2, 2]^5', e: '[-0.2, 0.2]^5', k: '0..9' },
+
+  notes:
+    'delta is the restricted isometry constant of A of the order 3 s: the most by which A changes the squared norm of a unit vector with so many entries.',
 });

@@ -6,7 +6,6 @@ export default theorem({
   summary:
     'Relative errors $e_l$ in the spectral norms of the layers change the output by at most $(\\prod_l (1 + ' +
     'e_l) - 1)\\|x\\|\\prod_l \\|W_l\\|$',
-  source: 'neyshabur2018, Lemma 2',
 
   setting:
     'Let each layer $W_l$ of a ReLU network without biases be changed by any $U_l$, and compare its outputs for an ' +
@@ -32,6 +31,8 @@ export default theorem({
     z: 'outputs of the perturbed layers',
   },
   claim: '|z_k - y_k| <= |x|*(prod_{l<=k} (|W_l|_2 + |U_l|_2) - prod_{l<=k} |W_l|_2)',
+
+  source: 'neyshabur2018, Lemma 2',
   provenance: {
     derived:
       'ReLU is 1-Lipschitz and vanishes at 0. So layer l multiplies the error by at most |W_l| + |U_l|, and adds at most |U_l| |x| prod_{j<l} |W_j|. The claim follows by induction over the layers.',
@@ -40,6 +41,7 @@ export default theorem({
   proofIdea:
     'Perturb one layer at a time. The later layers amplify each change by at most the product of their norms, and ' +
     'the sum telescopes to the difference of the two products.',
+
   tightness: { ratio: 1, on: [chain(1, 0.5), chain(4, 0.3)] },
   mutants: {
     '|x|*sum_{m<=k} |U_m|_2*prod_{l<=k} (1 if l = m else |W_l|_2)':

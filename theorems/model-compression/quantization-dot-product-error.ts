@@ -8,14 +8,11 @@ export default theorem({
   summary:
     'With grid spacing $q$, stochastic rounding of the weights has a mean squared error of at most ' +
     '$q^2\\|x\\|^2/4$, and nearest rounding an error of at most $q\\|x\\|_1/2$',
+
   setting:
     'Let the weights of a neuron with the inputs $x$ be rounded to a grid, each up or down at random, independently ' +
     'and without bias.',
-  notes: 'Weights are counted in units of their last digit, and rounded to multiples of q.',
-  source: 'gupta2015',
-
   parameters: { d: '1..4', x: '(-inf, inf)^d', w: '-12..12^d', q: '2..4' },
-  testRanges: { x: '[-3, 3]^d' },
   where: { u: '~ (1..q)^d', s_i: 'q*floor((w_i + u_i - 1)/q)', r_i: 'q*floor(w_i/q + 1/2)' },
   symbols: {
     x: 'inputs',
@@ -25,7 +22,6 @@ export default theorem({
     s: 'the weights rounded stochastically',
     r: 'rounded to the nearest point',
   },
-  scale: 'q',
   claims: {
     random: {
       claim: 'E[<s - w, x>^2] <= q^2/4*|x|^2',
@@ -58,7 +54,15 @@ export default theorem({
       mutants: { 'E[<r - w, x>] = 0': 'claims that rounding to the nearest grid point is also unbiased' },
     },
   },
+  scale: 'q',
+
+  source: 'gupta2015',
+
   proofIdea:
     'The errors are independent and have the mean 0, so their variances add up. One that is rounded up with ' +
     'probability $p$ has the variance $q^2p(1 - p) \\le q^2/4$.',
+
+  testRanges: { x: '[-3, 3]^d' },
+
+  notes: 'Weights are counted in units of their last digit, and rounded to multiples of q.',
 });

@@ -12,7 +12,6 @@ export default theorem({
   summary:
     'For $H = (U + I)D(U + I)^\\top$, sequential rounding with error feedback and without clipping has a ' +
     'squared error of at most $\\mathrm{tr}(D)/4$, and of about $\\mathrm{tr}(D)/12$ on average over uniform weights',
-  source: 'chee2023, Theorem 1 and Lemma 3',
 
   setting:
     'Let the weights of a neuron be rounded to integers one after the other, each with the earlier errors fed back ' +
@@ -71,13 +70,13 @@ export default theorem({
       },
     },
     meanAbove: {
-      claim: "E[(v - r)'*H*(v - r)] <= (1 + 2/N^2)*tr(D)/12",
       summary: 'the average error with feedback',
+      claim: "E[(v - r)'*H*(v - r)] <= (1 + 2/N^2)*tr(D)/12",
+      scale: 'tr(H)',
       provenance: {
         derived:
           'The error is the sum of D_jj e_j^2, where e_j is the error of the j-th rounding. Given the earlier weights, e_j is uniform on N points with spacing 1/N. So its variance is (1 - 1/N^2)/12, and its mean is at most 1/(2N) in absolute value.',
       },
-      scale: 'tr(H)',
       tightness: { ratio: 0.99, on: correlated },
       mutants: {
         'tr(D)/12': {
@@ -95,10 +94,10 @@ export default theorem({
     },
     meanBelow: {
       claim: "E[(v - r)'*H*(v - r)] >= (1 - 1/N^2)*tr(D)/12",
+      scale: 'tr(H)',
       provenance: {
         derived: 'In the derivation of the claim `meanAbove`, the second moment of e_j is at least its variance.',
       },
-      scale: 'tr(H)',
       tightness: { ratio: 0.99, on: firstDominates },
       mutants: {
         '(1 - 1/N^2)*tr(H)/12': {
@@ -108,12 +107,12 @@ export default theorem({
       },
     },
     nearest: {
-      claim: "E[(v - p)'*H*(v - p)] = (1 - 1/N^2)*tr(H)/12 when mod(N, 2) = 0",
       summary: 'the average error of rounding to nearest',
+      claim: "E[(v - p)'*H*(v - p)] = (1 - 1/N^2)*tr(H)/12 when mod(N, 2) = 0",
+      scale: 'tr(H)',
       provenance: {
         derived: 'For even N the rounding errors are independent, with mean 0 and variance (1 - 1/N^2)/12.',
       },
-      scale: 'tr(H)',
       mutants: {
         '(1 - 1/N^2)*tr(D)/12': {
           counterexample: correlated,
@@ -123,9 +122,12 @@ export default theorem({
     },
   },
 
+  source: 'chee2023, Theorem 1 and Lemma 3',
+
   proofIdea:
     'Each weight is rounded after the earlier errors have been added to it. So $(U + I)^T$ times the total error is ' +
     'the vector of the single rounding errors, each of which is at most $1/2$ in absolute value.',
+
   testRanges: { n: '1..4', w: '[-5, 5]^n', N: '2..4', c: '[0.01, 3]^n', A: '[-1, 1]^(n x n)' },
 
   notes:

@@ -27,7 +27,6 @@ export default theorem({
   summary:
     'On convex Lipschitz losses, stochastic rounding to a grid of spacing $q$ adds $\\sqrt{d}\\,qG/2$ to the ' +
     'bound of the subgradient method, for every step size',
-  source: 'li2017',
 
   setting:
     'Let gradient descent start on a grid of spacing $q$, and round each weight up or down after each step, at ' +
@@ -42,6 +41,8 @@ export default theorem({
     excess: '$\\mathbb{E}[\\frac{1}{k} \\sum_{j < k} f(x_j)] - f^\\star$ mean gap of the first k points [F]',
   },
   claim: 'excess <= D^2/(2*eta*k) + eta*G^2/2 + sqrt(d)*q*G/2',
+
+  source: 'li2017',
   provenance: {
     derived:
       'From a grid point, unbiased rounding of a step s adds a variance of at most q |s_i| in coordinate i, so at most q eta sqrt(d) G in total. Add this term to the usual recursion of the squared distance, and divide by 2 eta.',
@@ -51,6 +52,7 @@ export default theorem({
     'Stochastic rounding does not change the expected step. From a grid point it adds a variance of at most $q$ ' +
     'times the length of the step in each coordinate, and so at most $q\\eta\\sqrt{d}\\,G$ in total. The usual ' +
     'proof for SGD divides this term by $2\\eta$, so the step size cancels.',
+
   tightness: { ratio: 0.98, on: offGrid() },
   mutants: {
     'D^2/(2*eta*k) + eta*G^2/2': { counterexample: offGrid(), reason: 'omits the rounding term sqrt(d)*q*G/2' },

@@ -7,12 +7,9 @@ export default theorem({
   summary:
     'Rounding to a grid of spacing $q$ has an error of at most $q/2$, and a mean squared error of $q^2/12$ ' +
     'for uniform inputs',
-  setting: 'Let $n$ numbers at the distances $q/n$ be rounded to the nearest points of a grid of spacing $q$.',
-  notes: 'For n numbers at equal distances across any interval of the length q. As n grows, their law becomes uniform.',
-  source: 'bennett1948',
 
+  setting: 'Let $n$ numbers at the distances $q/n$ be rounded to the nearest points of a grid of spacing $q$.',
   parameters: { x: '(-inf, inf)', q: '(0, inf)', n: '1..inf' },
-  testRanges: { x: '[-10, 10]', q: '[0.01, 10]', n: '1..30' },
   where: { y_i: 'x + q*i/n', r_i: 'q*floor(y_i/q + 1/2)' },
   symbols: {
     x: 'start of the interval',
@@ -56,8 +53,15 @@ export default theorem({
       },
     },
   },
+
+  source: 'bennett1948',
+
   proofIdea:
     'The squared error has the period $q$, the mean $q^2/12$, and Fourier coefficients of the size ' +
     '$q^2/(\\pi j)^2$. The mean over $n$ points keeps only those whose $j$ is a multiple of $n$. They add up to ' +
     '$q^2/(6n^2)$.',
+
+  testRanges: { x: '[-10, 10]', q: '[0.01, 10]', n: '1..30' },
+
+  notes: 'For n numbers at equal distances across any interval of the length q. As n grows, their law becomes uniform.',
 });

@@ -6,16 +6,11 @@ export default theorem({
   summary:
     'Repeated self-distillation of kernel ridge regression shrinks the components with small eigenvalues ' +
     'exponentially, relative to those with large ones',
+
   setting:
     'Let kernel ridge regression be fitted to labels, and then to its own predictions, for $T$ rounds with any ' +
     'penalties of at least $c$. Follow the parts of the predictions along two eigenvectors of the kernel, with the ' +
     'eigenvalues $d_1 \\le d_2$.',
-  notes:
-    'Kernel ridge regression is fitted to the labels, and then to its own predictions. The least penalty sets the ' +
-    'rate; the source picks one anew in each round, by a tolerance on the loss. A single fit, however large its ' +
-    'penalty, leaves at least the fraction d_1/d_2 of the ratio.',
-  source: 'mobahi2020',
-
   parameters: {
     n: '2..inf',
     d: '(0, inf)^n',
@@ -24,15 +19,6 @@ export default theorem({
     T: '1..inf',
     lambda: '(0, inf)^T',
   },
-  testRanges: {
-    T: '1..12',
-    n: '2..3',
-    d: '[0.01, 10]^n',
-    A: '[-2, 2]^(n x n)',
-    z: '[-1, 1]^n',
-    lambda: '[0.01, 10]^T',
-  },
-  when: ['d_1 <= d_2', '|<V_2, z>| > 0.01'],
   where: {
     V: "expm(A - A')",
     K: "V'*diag(d)*V",
@@ -40,6 +26,7 @@ export default theorem({
     y_t: 'K*(K + lambda_t*I)^-1*y_{t-1}',
     c: 'min_t lambda_t',
   },
+  when: ['d_1 <= d_2', '|<V_2, z>| > 0.01'],
   symbols: {
     n: 'examples',
     K: 'their kernel matrix',
@@ -53,10 +40,13 @@ export default theorem({
     c: 'the least of them',
   },
   claim: '|<V_1, y_T>/<V_2, y_T>| <= ((1 + c/d_2)/(1 + c/d_1))^T*|<V_1, z>/<V_2, z>|',
+
+  source: 'mobahi2020',
   provenance: {
     derived:
       'Round t divides <V_i, y> by 1 + lambda_t/d_i. So it multiplies the quotient by (1 + lambda_t/d_2)/(1 + lambda_t/d_1). As d_1 <= d_2, this factor does not increase with lambda_t, which is at least c.',
   },
+
   proofIdea:
     'Ridge regression multiplies the part of the labels along an eigenvector by $d_i/(d_i + \\lambda)$, and each ' +
     'round does so to the answers of the last. The quotient of two such factors decreases as the penalty grows.',
@@ -68,4 +58,17 @@ export default theorem({
     '((1 + (max_t lambda_t)/d_2)/(1 + (max_t lambda_t)/d_1))^T*|<V_1, z>/<V_2, z>|':
       'uses the largest penalty of all rounds instead of the smallest',
   },
+  testRanges: {
+    T: '1..12',
+    n: '2..3',
+    d: '[0.01, 10]^n',
+    A: '[-2, 2]^(n x n)',
+    z: '[-1, 1]^n',
+    lambda: '[0.01, 10]^T',
+  },
+
+  notes:
+    'Kernel ridge regression is fitted to the labels, and then to its own predictions. The least penalty sets the ' +
+    'rate; the source picks one anew in each round, by a tolerance on the loss. A single fit, however large its ' +
+    'penalty, leaves at least the fraction d_1/d_2 of the ratio.',
 });

@@ -5,14 +5,9 @@ const onUnitGrid = (x: number) => on({ q: 1, x });
 export default theorem({
   title: 'Stochastic rounding',
   summary: 'Stochastic rounding to a grid of spacing $q$ is unbiased, with a variance of at most $q^2/4$',
-  setting: 'Let a number be rounded up with probability $p$, and else down. The left side is the mean result.',
-  notes:
-    'So it keeps, on average, the small updates that nearest rounding loses. Over all places between two points of ' +
-    'the grid the variance is q^2/6 in the mean, twice the squared error of nearest rounding.',
-  source: 'gupta2015',
 
+  setting: 'Let a number be rounded up with probability $p$, and else down. The left side is the mean result.',
   parameters: { x: '(-inf, inf)', q: '(0, inf)', p: 'x/q - floor(x/q)' },
-  testRanges: { x: '[-50, 50]', q: '[0.01, 100]' },
   where: { below: 'q*floor(x/q)', variance: '(1 - p)*(x - below)^2 + p*(below + q - x)^2' },
   symbols: {
     x: 'the number that is rounded',
@@ -24,8 +19,8 @@ export default theorem({
   claims: {
     unbiased: {
       claim: '(1 - p)*below + p*(below + q) = x',
-      provenance: { published: 'gupta2015' },
       scale: 'q + |x|',
+      provenance: { published: 'gupta2015' },
       without: {
         p: {
           parameters: { p: 'floor(x/q + 1/2) - floor(x/q)' },
@@ -36,10 +31,10 @@ export default theorem({
     },
     variance: {
       claim: 'variance = q^2*p*(1 - p)',
+      scale: 'q*(q + |x|)',
       provenance: {
         derived: 'The rounded value is one of two points at the distance q, and is the upper one with probability p.',
       },
-      scale: 'q*(q + |x|)',
       mutants: { 'q^2*p': 'omits the factor 1 - p' },
     },
     worst: {
@@ -49,7 +44,16 @@ export default theorem({
       mutants: { 'q^2/12': 'uses the variance q^2/12 of a uniformly distributed rounding error' },
     },
   },
+
+  source: 'gupta2015',
+
   proofIdea:
     'The probability of rounding up is the relative position $p$ between the two grid points, which preserves the ' +
     'mean.',
+
+  testRanges: { x: '[-50, 50]', q: '[0.01, 100]' },
+
+  notes:
+    'So it keeps, on average, the small updates that nearest rounding loses. Over all places between two points of ' +
+    'the grid the variance is q^2/6 in the mean, twice the squared error of nearest rounding.',
 });

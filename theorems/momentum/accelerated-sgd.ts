@@ -5,12 +5,6 @@ export default theorem({
   title: 'Accelerated SGD (AC-SA): optimal O(1/T² + σ/√T) rate',
   summary:
     'On an $L$-smooth convex function with variance at most $\\sigma^2$, $\\mathbb{E}[f(x_T) - f^*] \\le \\frac{4 L D^2}{T (T + 2)} + \\frac{4 D \\sigma}{\\sqrt{T}}$',
-  notes:
-    'This is Lan’s accelerated stochastic approximation method in the Euclidean norm, without a nonsmooth term. ' +
-    'The step sizes and the bound are his, with the initial distance in place of the radius of a feasible set. Both ' +
-    'terms are optimal: see lower-bounds/smooth-convex and lower-bounds/stochastic-convex.',
-  source: 'lan2012',
-  tier: 'core',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['z0 = x0', 'y = (k*x + 2*z)/(k + 2)', 'z+ = z - (k + 2)/2*gamma*g(y)', 'x+ = (k*x + 2*z+)/(k + 2)'],
@@ -18,16 +12,17 @@ export default theorem({
   when: 'D > 0',
   symbols: { gamma: '$\\gamma$ base step size [X^2/F]' },
   claim: 'E[gap] <= 4*L*D^2/(T*(T + 2)) + 4*D*sqrt(sigma2/T) when k == T',
+
+  source: 'lan2012',
   provenance: {
     derived:
       'By convexity and the descent lemma, a step increases the mean of gamma k (k + 2) (f(x) - f*)/4 + |z - x*|^2/2 by at most gamma^2 sigma^2 (k + 2)^2/4. So the expected gap is at most 2 D^2/(gamma T (T + 2)) + gamma sigma^2 (T + 2)^2/(3 T). Insert gamma, and use T + 2 <= 3 T.',
   },
+
   proofIdea:
     'The potential of Nesterov’s method weighs the gap by about $\\gamma k^2$. The noise adds about ' +
     '$\\gamma^2 k^2 \\sigma^2$ to it in each step. A base step size of order $T^{-3/2}$ balances their sum against ' +
     'the initial distance.',
-
-  testRanges: { T: '1..16' },
   proof: {
     each: ['sigma2 <= 0', '1/(2*L) <= D*sqrt(3/(sigma2*(T + 2)^3))'],
     invariant: 'gamma*k*(k + 2)*gap + 2*|z - x*|^2 <= 2*D^2 + gamma^2*sigma2*(k + 2)^3/3',
@@ -40,7 +35,7 @@ export default theorem({
     },
     conclusion: { scale: 'gamma*k*(k + 2)', D: '2 - 4*L*gamma' },
   },
-  examples: [on(scalarQuadratic(), noNoise({ sigma2: 0 }), { T: 10 }), almostLinearHuber()],
+
   mutants: {
     '4*L*D^2/(T*(T + 2))': {
       counterexample: on(scalarQuadratic(), gaussian({ sigma2: 100 }), { T: 16 }),
@@ -58,6 +53,14 @@ export default theorem({
       reason: 'plain SGD has the rate 1/T without noise',
     },
   },
+  examples: [on(scalarQuadratic(), noNoise({ sigma2: 0 }), { T: 10 }), almostLinearHuber()],
+  testRanges: { T: '1..16' },
+
+  notes:
+    'This is Lan’s accelerated stochastic approximation method in the Euclidean norm, without a nonsmooth term. ' +
+    'The step sizes and the bound are his, with the initial distance in place of the radius of a feasible set. Both ' +
+    'terms are optimal: see lower-bounds/smooth-convex and lower-bounds/stochastic-convex.',
+  tier: 'core',
 });
 
 function scalarQuadratic() {

@@ -9,13 +9,14 @@ export default theorem({
   summary:
     'With momentum $\\frac{k}{k + 2}$ and $\\eta \\le 1/L$, the last iterate has an expected gap of at most ' +
     '$\\frac{D^2}{2\\eta(k + 1)} + \\frac{\\eta\\sigma^2}{2}$',
-  notes: 'The same as the heavy ball with momentum k/(k + 2) and step eta/(k + 2).',
-  source: 'sebbouh2021',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticScheduleFree({ beta: '1' }),
   parameters: { h: '(0, 1]', eta: 'h/L' },
   claim: 'E[gap] <= D^2/(2*eta*(k + 1)) + eta*sigma2/2',
+
+  source: 'sebbouh2021',
+
   proof: {
     invariant: '2*eta*k*gap + |z - x*|^2 - 2*eta*<∇f(x), z - x> <= D^2 + k*eta^2*sigma2',
     step: { 'interpolation(x, x*)': '2*eta', 'interpolation(x+, x)': '2*eta*(k + 1)', 'bounded-variance': 'eta^2' },
@@ -44,4 +45,6 @@ export default theorem({
       reason: 'a step size above 1/L makes the bound smaller than the initial gap',
     },
   },
+
+  notes: 'The same as the heavy ball with momentum k/(k + 2) and step eta/(k + 2).',
 });

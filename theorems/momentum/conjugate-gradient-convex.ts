@@ -6,11 +6,12 @@ import { quadratic } from 'boundlab/scenarios';
 export default theorem({
   title: 'Conjugate gradient method, convex quadratics: tight O(1/k²) rate',
   summary: 'On a convex quadratic, which may be singular, $f(x_k) - f^* \\le \\frac{L D^2}{2 (2k + 1)^2}$',
-  source: 'polyak1987',
 
   assumes: ['quadratic', 'convex', 'smooth(L)', 'minimizer'],
   method: conjugateGradient,
   claim: 'gap <= L*D^2/(2*(2*k + 1)^2)',
+
+  source: 'polyak1987',
   provenance: {
     derived:
       'The method minimizes f over the Krylov space. So for every polynomial P of degree k with P(0) = 1, the gap is at most D^2/2 times the maximum of h P(h)^2 on [0, L]. With h = L sin(t)^2, the function P = sin((2k + 1) t)/((2k + 1) sin(t)) is such a polynomial, and h P^2 <= L/(2k + 1)^2.',
@@ -19,12 +20,14 @@ export default theorem({
   proofIdea:
     'The error is the best polynomial of the Hessian times the first error. A Chebyshev polynomial of degree $2k + 1$ ' +
     'in the root of the curvature gives the bound.',
+
   tightness: { ratio: 1, on: [extremal(1), extremal(3)] },
   mutants: { 'L*D^2/(2*(2*k + 2)^2)': 'has 2k + 2 in place of 2k + 1' },
   without: {
     'conjugate directions': { method: gradientDescent({ eta: '1/L' }), reason: 'gradient descent has the rate 1/k' },
   },
   testRanges: { T: '1..12' },
+
   tier: 'core',
 });
 

@@ -14,20 +14,20 @@ export default theorem({
   summary:
     'If the Hessian has $m$ distinct eigenvalues, the method reaches the minimizer of a strongly convex quadratic ' +
     'within $m$ iterations',
-  source: ['hestenes1952', 'nocedal2006, Theorem 5.4'],
 
   assumes: ['strongly-convex(mu)', 'distinct-curvatures(m)', 'minimizer'],
   method: conjugateGradient,
-  testRanges: { T: '1..8' },
   symbols: { m: 'number of different curvatures' },
   claim: 'gradNorm = 0 when k >= m',
-  provenance: { published: 'nocedal2006, Theorem 5.4' },
   scale: 'gradNorm0',
+
+  source: ['hestenes1952', 'nocedal2006, Theorem 5.4'],
+  provenance: { published: 'nocedal2006, Theorem 5.4' },
+
   proofIdea:
     'The method takes the best polynomial of the Hessian with the value 1 at 0. One of degree $m$ vanishes at all ' +
     '$m$ curvatures.',
 
-  examples: [repeatedEigenvalues([1]), repeatedEigenvalues([1, 4]), repeatedEigenvalues([1, 4, 7, 10])],
   mutants: { 'when k >= m - 1 and m > 1': 'claims termination after m - 1 iterations' },
   without: {
     'conjugate directions': {
@@ -35,4 +35,6 @@ export default theorem({
       reason: 'gradient descent does not terminate after m iterations',
     },
   },
+  examples: [repeatedEigenvalues([1]), repeatedEigenvalues([1, 4]), repeatedEigenvalues([1, 4, 7, 10])],
+  testRanges: { T: '1..8' },
 });

@@ -4,7 +4,6 @@ import { absoluteDeviationsOnBox } from 'boundlab/scenarios';
 export default theorem({
   title: 'Momentum with factorial powers: corrected bound on the last iterate',
   summary: 'With half-factorial step sizes, the bound needs the diameter of the feasible set and the weights 1/(k + 2)',
-  source: 'defazio2021, Theorem 2',
 
   assumes: ['convex', 'lipschitz(G)', 'constrained', 'bounded-set(R)'],
   method: [
@@ -45,8 +44,8 @@ export default theorem({
       },
     },
     stepSizes: {
-      claim: '1/p <= p*(k + 1/2)',
       summary: 'the inequality that turns the first claim into the printed bound for s = 2',
+      claim: '1/p <= p*(k + 1/2)',
       provenance: {
         derived:
           'Each iteration multiplies (k + 1/2) p^2 by 1 - 1/(2k + 2)^2. So it decreases, and by the product of Wallis its limit is 1.',
@@ -54,6 +53,13 @@ export default theorem({
       mutants: { 'p*(k + 1/4)': 'replaces 1/2 by 1/4, for which the product increases to 1' },
     },
   },
+
+  source: 'defazio2021, Theorem 2',
+
+  proofIdea:
+    'The iterate is the mean of the points $z$, and the subgradient is taken at this mean. By convexity, its gap is ' +
+    'at most the average linear regret of the points $z$. The step sizes sum to another factorial power.',
+
   falseClaims: {
     'gap <= (R^2/eta + 2*eta*G^2)/2*p*(k + 1/2)/(k + 1) when s == 1': {
       source: 'defazio2021, Theorem 2',
@@ -80,10 +86,6 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'The iterate is the mean of the points $z$, and the subgradient is taken at this mean. By convexity, its gap is ' +
-    'at most the average linear regret of the points $z$. The step sizes sum to another factorial power.',
-
   // The first example, shifted and scaled by 10.
   examples: on(absoluteDeviationsOnBox({ rows: [[1]], below: 0.1, above: 9.9, start: [-1] }), {
     eta: 7.07,

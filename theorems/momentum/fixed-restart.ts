@@ -7,18 +7,19 @@ export default theorem({
   summary:
     'Under quadratic growth, restarting every $P \\approx 2\\sqrt{e\\kappa}$ iterations gives $f(x_k) - f^* \\le ' +
     'e^{-k/P}\\Delta$ at the restarts',
-  source: 'odonoghue2015',
 
   assumes: ['convex', 'quadratic-growth(mu)', 'smooth(L)', 'minimizer'],
   method: restartedNesterov,
   parameters: { P: 'ceil(2*sqrt(exp(1)*kappa) - 1)', eta: '1/L' },
-  testRanges: { T: '40..80' },
   symbols: { P: 'steps between two restarts' },
   claim: 'gap <= exp(-k/P) * Delta when mod(k, P) == 0',
+
+  source: 'odonoghue2015',
   provenance: {
     derived:
       'By momentum/nesterov-convex, P steps from a point at the distance R from the nearest minimizer leave a gap of at most 2 L R^2/(P + 1)^2. By quadratic growth, R^2 is at most 2/mu times the gap at that point. So each cycle multiplies the gap by at most 4 kappa/(P + 1)^2 <= 1/e, and ends in the initial sublevel set.',
   },
+
   proofIdea:
     'A run of $P$ steps leaves a gap of at most $2LD^2/(P + 1)^2$. By quadratic growth $D^2$ is at most $2/\\mu$ ' +
     'times the gap at its start. So each run divides the gap by $e$ at least.',
@@ -44,4 +45,5 @@ export default theorem({
       reason: 'restarting every three iterations resets the momentum before it accelerates',
     },
   },
+  testRanges: { T: '40..80' },
 });

@@ -8,8 +8,6 @@ const scalarQuadratic = quadratic({ spectrum: [1], start: [1] });
 export default theorem({
   title: 'Heavy ball, smooth convex: O(1/k) rate of the average',
   summary: 'For $\\eta < 2(1 - \\beta)/L$, the average iterate has a gap of $O(L D^2/k)$',
-  notes: 'For steps below 2 (1 - beta)/L. k counts the points x_0, ..., x_{k-1} of the mean.',
-  source: 'ghadimi2015, Theorem 1',
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: heavyBall,
@@ -17,7 +15,10 @@ export default theorem({
   where: { W: 'L*D^2/2 * (beta/(1 - beta) + 1/h)/min(1, 2 - h)' },
   symbols: { h: 'step in units of (1 - beta)/L', W: 'what the start and the momentum weigh' },
   claim: 'avgGap <= W/k when k >= 1',
+
+  source: 'ghadimi2015, Theorem 1',
   provenance: { published: 'ghadimi2015, Theorem 1' },
+
   proofIdea:
     'Follow the point to which momentum would still carry the run: it takes plain gradient steps. Expand its ' +
     'squared distance to the minimizer. By convexity, what it is ahead adds differences of the loss, which ' +
@@ -72,4 +73,6 @@ export default theorem({
       reason: 'the curvature is twice the assumed L',
     },
   },
+
+  notes: 'For steps below 2 (1 - beta)/L. k counts the points x_0, ..., x_{k-1} of the mean.',
 });

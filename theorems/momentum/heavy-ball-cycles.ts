@@ -5,15 +5,10 @@ export default theorem({
   summary:
     'For every $\\kappa \\ge 9 + 4\\sqrt{5}$, the heavy-ball method with the parameters that are optimal for ' +
     'quadratics has a cycle of period 3 on some smooth strongly convex function',
+
   setting:
     'Let the heavy ball, tuned for quadratics, start at two of three evenly spaced points of a circle, on a smooth ' +
     'strongly convex function made to lead it round.',
-  notes:
-    'The function is the construction of the source: kappa/2 |y|^2 - (kappa - 1)/2 |y - P(y)|^2, where P projects ' +
-    'onto the triangle with the vertices v_j. It has mu = 1 and L = kappa, and the cycle lies on the unit circle.',
-  source: 'goujaud2023',
-  tier: 'core',
-
   parameters: {
     kappa: '(1, inf)',
     k: '2..inf',
@@ -41,20 +36,28 @@ export default theorem({
     x: 'iterates of the heavy ball',
   },
   claim: 'x_k = c_k when kappa >= 9 + 4*sqrt(5)',
+
+  source: 'goujaud2023',
   provenance: {
     derived:
       'The source shows that this function has the cycle if eta^2 - (2 beta + 1 + (2 + beta)/kappa) eta + 3 (1 + beta + beta^2)/kappa <= 0. With s = sqrt(kappa) and these parameters, the left side is a negative multiple of (s^2 - 4s - 1)(3s^2 + 4s - 3), so the condition is s >= 2 + sqrt(5).',
   },
+
   proofIdea:
     'A cycle through three points fixes the gradients there. For this tuning they fit a smooth strongly convex ' +
     'function exactly if $\\kappa - 4\\sqrt{\\kappa} \\ge 1$.',
 
-  testRanges: { k: '2..7', kappa: '[1.1, 100]' },
-  examples: on({ kappa: 17.95, k: 7 }),
   mutants: {
     'when kappa >= 17.9': {
       counterexample: on({ kappa: 17.93, k: 7 }),
       reason: 'lowers the threshold from 17.944 to 17.9',
     },
   },
+  examples: on({ kappa: 17.95, k: 7 }),
+  testRanges: { k: '2..7', kappa: '[1.1, 100]' },
+
+  notes:
+    'The function is the construction of the source: kappa/2 |y|^2 - (kappa - 1)/2 |y - P(y)|^2, where P projects ' +
+    'onto the triangle with the vertices v_j. It has mu = 1 and L = kappa, and the cycle lies on the unit circle.',
+  tier: 'core',
 });

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'On a quadratic with condition number $\\kappa$, the heavy-ball method with Polyak’s parameters satisfies ' +
     '$\\|x_k - x^*\\| \\le (1 + (1 + q)k) q^k D$ with $q = \\frac{\\sqrt{\\kappa} - 1}{\\sqrt{\\kappa} + 1}$',
-  notes:
-    'Polyak states the rate (q + eps)^k for every eps > 0, with an unspecified constant. The claim gives the exact ' +
-    'factor, which shows that the distance can grow at first.',
-  source: 'polyak1964',
-  tier: 'core',
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: heavyBall,
@@ -19,6 +14,8 @@ export default theorem({
   when: 'kappa > 1',
   symbols: { q: 'contraction factor' },
   claim: 'dist <= (1 + (1 + q)*k) * q^k * D',
+
+  source: 'polyak1964',
   provenance: {
     derived:
       'Along an eigenvector with the eigenvalue lambda, the error is q^k (U_k(c) - q U_{k-1}(c)) times its initial value, where U_k is the Chebyshev polynomial of the second kind and c = (1 + beta - eta lambda)/(2q) lies in [-1, 1]. There |U_k| <= k + 1.',
@@ -41,6 +38,7 @@ export default theorem({
       reason: 'the worst case is the double root $-q$, at $\\lambda = L$',
     },
   ],
+
   tightness: { ratio: 1, on: [largestCurvature(9, 30), largestCurvature(20, 3)] },
   mutants: {
     'q^k * D': 'omits the transient factor',
@@ -57,6 +55,11 @@ export default theorem({
       reason: 'the largest eigenvalue exceeds the L for which the parameters are tuned',
     },
   },
+
+  notes:
+    'Polyak states the rate (q + eps)^k for every eps > 0, with an unspecified constant. The claim gives the exact ' +
+    'factor, which shows that the distance can grow at first.',
+  tier: 'core',
 });
 
 function largestCurvature(L: number, T: number) {

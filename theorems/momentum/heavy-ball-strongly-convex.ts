@@ -7,13 +7,15 @@ export default theorem({
   summary:
     'For $\\eta \\le 1/L$ and $\\beta = \\sqrt{(1 - \\eta\\mu)(1 - \\eta L)}$, $f(x_k) - f^* \\le (1 - ' +
     '\\eta\\mu)^k \\Delta$',
-  source: 'ghadimi2015, Theorem 4',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: heavyBall,
   parameters: { h: '(0, 1]', eta: 'h/L', beta: 'sqrt((1 - eta*mu)*(1 - eta*L))' },
   claim: 'gap <= (1 - eta*mu)^k * Delta',
+
+  source: 'ghadimi2015, Theorem 4',
   provenance: { published: 'ghadimi2015, Theorem 4' },
+
   proof: {
     assuming: ['mu < L'],
     invariant: 'gap + (1 - eta*mu)/(2*eta)*|x - x-|^2 <= (1 - eta*mu)^k*Delta',

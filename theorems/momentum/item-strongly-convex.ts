@@ -10,17 +10,17 @@ export default theorem({
   summary:
     'On a smooth strongly convex function, ITEM contracts the distance to the minimizer asymptotically by $1 - ' +
     '1/\\sqrt{\\kappa}$ per iteration',
-  notes: 'The source shows that no first-order method has a better bound; only the upper bound is checked here.',
-  source: 'taylor2022, Theorem 3',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: informationTheoreticExact,
-  testRanges: { T: '1..20' },
-  when: 'kappa > 1',
   where: { q: 'mu/L', A: 'A0 = 0, A+ = ((1 + q)*A + 2*(1 + sqrt((1 + A)*(1 + q*A)))) / (1 - q)^2' },
+  when: 'kappa > 1',
   symbols: { q: 'inverse condition number', A: 'grows by a factor of about (1 - sqrt(q))^-2 a step' },
   claim: 'distSquared <= D^2 / (1 + q*A) when q*A <= 1e12',
+
+  source: 'taylor2022, Theorem 3',
   provenance: { published: 'taylor2022, Theorem 3' },
+
   proofIdea:
     'A potential weighs the squared distance by $1 + qA$, and adds a term that smoothness and strong convexity keep ' +
     'positive. Two interpolation inequalities a step show that it never grows. The steps are those that let $A$ ' +
@@ -52,4 +52,7 @@ export default theorem({
       reason: 'gradient descent does not attain the accelerated rate',
     },
   },
+  testRanges: { T: '1..20' },
+
+  notes: 'The source shows that no first-order method has a better bound; only the upper bound is checked here.',
 });

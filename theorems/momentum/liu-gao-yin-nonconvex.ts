@@ -12,15 +12,10 @@ export default theorem({
   summary:
     'With bounded variance and a small step size $\\alpha$, the mean squared gradient norm is at most ' +
     '$\\frac{2\\Delta}{\\alpha k} + O(L\\alpha\\sigma^2)$ in expectation',
-  notes:
-    'Momentum as a moving average, m = beta m + (1 - beta) g and x = x - alpha m. The bound is the paper’s; steps may ' +
-    'be longer than there.',
-  source: 'liu2020momentum, Theorem 1',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticHeavyBall({ eta: '(1 - beta)*alpha' }),
   parameters: { beta: '(0, 1)', h: '(0, 1]', alpha: 'h*(1 - beta)*(1 + 3*beta)/(L*(1 + 6*beta + 3*beta^2))' },
-  testRanges: { T: '1..12', beta: '{0.5, 0.1, 0.9}' },
   where: { start: '2*Delta/(alpha*k)', noise: '((beta + 3*beta^2)/(2*(1 + beta)) + 1)*L*alpha*sigma2' },
   symbols: {
     h: 'step size as a fraction of the largest admissible one',
@@ -29,6 +24,9 @@ export default theorem({
     noise: 'noise floor',
   },
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
+
+  source: 'liu2020momentum, Theorem 1',
+
   proofIdea:
     'Add to the gap multiples of the squared last step and of its inner product with the gradient. By smoothness, ' +
     'this potential falls in expectation by $\\alpha/2$ times the squared gradient, up to a multiple of the ' +
@@ -71,4 +69,9 @@ export default theorem({
       reason: 'the curvature is ten times the assumed L',
     },
   },
+  testRanges: { T: '1..12', beta: '{0.5, 0.1, 0.9}' },
+
+  notes:
+    'Momentum as a moving average, m = beta m + (1 - beta) g and x = x - alpha m. The bound is the paper’s; steps may ' +
+    'be longer than there.',
 });

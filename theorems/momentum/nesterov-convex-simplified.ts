@@ -10,10 +10,6 @@ export default theorem({
   summary:
     'On a smooth convex function the gap is at most $\\frac{2 L D^2}{(k + 1)^2}$, and the numerically observed ' +
     'worst case is $\\frac{2 L D^2}{k^2 + 5k + 6}$',
-  notes:
-    'Step k computes x_{k+1}, after which the momentum is k/(k + 3). Huber functions are known to attain the ' +
-    'observed bound.',
-  source: ['taylor2017composite, Table 1', 'beck2009'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: nesterovWithMomentum({ beta: 'k/(k + 3)' }),
@@ -52,10 +48,14 @@ export default theorem({
       },
     },
   },
+
+  source: ['taylor2017composite, Table 1', 'beck2009'],
+
   proofIdea:
     'A weight of the order $k^2$ times the gap, plus the squared distance of an extrapolated point, never grows: ' +
     'that gives $2LD^2/(k + 1)^2$. The sharper denominator is that of a Huber function, on which the run stays on ' +
     'the linear piece. That nothing is worse is computed, by a semidefinite program for each $k$.',
+
   without: {
     momentum: {
       method: nesterovWithMomentum({ beta: '0' }),
@@ -70,4 +70,8 @@ export default theorem({
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
+
+  notes:
+    'Step k computes x_{k+1}, after which the momentum is k/(k + 3). Huber functions are known to attain the ' +
+    'observed bound.',
 });

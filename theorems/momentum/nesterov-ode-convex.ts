@@ -26,21 +26,22 @@ export default theorem({
   summary:
     'On a convex function, the solution of $\\ddot{x} + \\frac{3}{t}\\dot{x} + \\nabla f(x) = 0$ satisfies ' +
     '$f(x(t)) - f^* \\le 2D^2/t^2$',
-  setting: 'Let $x$ move from rest by $\\ddot x + (3/t)\\dot x + \\nabla f(x) = 0$.',
-  notes: 'The initial velocity is 0. Smoothness only makes the solution unique.',
-  source: 'su2016',
 
+  setting: 'Let $x$ move from rest by $\\ddot x + (3/t)\\dot x + \\nabla f(x) = 0$.',
   assumes: ['convex', 'smooth(L)', 'minimizer'],
-  when: 'D > 0',
   computation: acceleratedFlow,
   parameters: { s: '[0.1, 20]', t: 's/sqrt(L)' },
+  when: 'D > 0',
   symbols: {
     t: 'time [X/F^0.5]',
     s: 'the same in units of 1/sqrt(L)',
     gap: '$f(x) - f^\\star$ loss above its minimum [F]',
   },
   claim: 'gap <= 2*D^2/t^2',
+
+  source: 'su2016',
   provenance: { published: 'su2016' },
+
   proofIdea:
     'By convexity, $t^2(f(x) - f^\\star) + 2\\|x + t\\dot x/2 - x^\\star\\|^2$ never grows along the motion. ' +
     'Initially it is $2D^2$.',
@@ -55,4 +56,6 @@ export default theorem({
       reason: 'with the damping 1/t, the oscillations decay too slowly',
     },
   },
+
+  notes: 'The initial velocity is 0. Smoothness only makes the solution unique.',
 });

@@ -9,15 +9,12 @@ export default theorem({
   summary:
     'With curvature $h$, the method is stable if and only if $\\eta h < 1 + \\frac{1}{1 + 2\\beta}$, and its ' +
     'stationary variance has a closed form',
-  notes: 'The variance is that in the long run, where each gradient has noise of variance 1.',
-  source: 'yuan2016momentum',
 
   assumes: ['isotropic(h)'],
   method: stochasticNesterov,
   parameters: { q: '(0, inf)', beta: '[0, 1)', eta: 'q/h' },
-  testRanges: { q: '[0.01, 2]', beta: '[0, 0.95]' },
-  symbols: { q: 'step size times curvature', a: 'what a plain step leaves of the distance' },
   where: { a: '1 - q' },
+  symbols: { q: 'step size times curvature', a: 'what a plain step leaves of the distance' },
   claims: {
     floor: {
       claim: 'Var[x] = eta^2*(1 + beta*a)/(q*(1 - beta*a)*(2 - q + 2*beta*a)) when q <= 4/3',
@@ -45,9 +42,15 @@ export default theorem({
       mutants: { 'q < 2': 'uses the stability limit of gradient descent' },
     },
   },
+
+  source: 'yuan2016momentum',
+
   proofIdea:
     'The error is an autoregression of order two. At rest, its variance and its covariances over one and two steps ' +
     'solve three linear equations.',
 
   examples: [scalarQuadratic(0.5, 0.7), scalarQuadratic(1.5, 0.7)],
+  testRanges: { q: '[0.01, 2]', beta: '[0, 0.95]' },
+
+  notes: 'The variance is that in the long run, where each gradient has noise of variance 1.',
 });

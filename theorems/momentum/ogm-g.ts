@@ -7,8 +7,6 @@ export default theorem({
   summary:
     'On a smooth convex function, OGM-G with the horizon $T$ satisfies $\\|\\nabla f(x_T)\\|^2 \\le \\frac{4 L ' +
     '\\Delta}{(T + 1)^2}$',
-  notes: 'The bound is about the last of the T steps planned; theta_0^2 >= (T + 1)^2/2.',
-  source: 'kim2021, Theorem 6.1',
 
   assumes: ['convex', 'smooth(L)', 'bounded-below'],
   method: optimizedGradientForNorm,
@@ -16,7 +14,10 @@ export default theorem({
   where: { theta: '(1 + sqrt(1 + 8*tk^2))/2' },
   symbols: { theta: '$\\theta_0$ weight of the first step, from the momentum weights t of Nesterov' },
   claim: 'gradSquared <= 2*L*Delta / theta^2 when k == T',
+
+  source: 'kim2021, Theorem 6.1',
   provenance: { published: 'kim2021, Theorem 6.1' },
+
   proofIdea:
     'It is the optimized gradient method with its steps in reverse order. The weights of that proof, read backwards ' +
     'and inverted, bound the gradient by the first gap.',
@@ -41,4 +42,6 @@ export default theorem({
       reason: 'gradient descent does not attain the accelerated rate',
     },
   },
+
+  notes: 'The bound is about the last of the T steps planned; theta_0^2 >= (T + 1)^2/2.',
 });

@@ -7,10 +7,6 @@ export default theorem({
   summary:
     'On a smooth convex function, OGM with the horizon $T$ satisfies $f(x_T) - f^* \\le \\frac{L D^2}{(T + 1)^2}$, ' +
     'half of Nesterov’s bound',
-  notes:
-    'The bound is about the last of the T steps planned; theta_T^2 >= (T + 1)^2/2. By the second source no gradient ' +
-    'method guarantees less, in more than T dimensions.',
-  source: ['kim2016, Theorem 2', 'drori2017, Theorem 3'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: optimizedGradient,
@@ -18,7 +14,10 @@ export default theorem({
   where: { theta: '(1 + sqrt(1 + 8*tk^2))/2' },
   symbols: { theta: '$\\theta_T$ weight of the last step, from the momentum weights t of Nesterov' },
   claim: 'gap <= L*D^2 / (2*theta^2) when k == T',
+
+  source: ['kim2016, Theorem 2', 'drori2017, Theorem 3'],
   provenance: { published: 'kim2016, Theorem 2' },
+
   proofIdea:
     'Nesterov’s proof uses plain convexity where a smooth convex function gives a squared difference of gradients ' +
     'more. Spending it lets the extrapolated point take steps twice as long. The same kind of potential then has ' +
@@ -44,4 +43,8 @@ export default theorem({
       reason: 'the worst case of Nesterov’s method is up to twice as large',
     },
   },
+
+  notes:
+    'The bound is about the last of the T steps planned; theta_T^2 >= (T + 1)^2/2. By the second source no gradient ' +
+    'method guarantees less, in more than T dimensions.',
 });

@@ -7,13 +7,14 @@ export default theorem({
   summary:
     'Under the PL inequality and for $\\alpha \\le \\frac{1 - \\beta}{2L}$, the expected gap is at most $2(1 ' +
     '- \\alpha\\mu)^k\\Delta + \\frac{2\\alpha L\\sigma^2}{\\mu}$',
-  source: 'liu2020momentum',
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: movingAverageSgd,
   where: ['0 <= beta < 1', '0 < alpha <= (1 - beta)/(2*L)'],
   symbols: { alpha: 'step size [X^2/F]' },
   claim: 'E[gap] <= 2*(1 - alpha*mu)^k*Delta + 2*alpha*L*sigma2/mu',
+
+  source: 'liu2020momentum',
   provenance: {
     derived: 'See the proof. The point x - alpha beta m/(1 - beta) takes plain SGD steps with the gradients at x.',
   },
@@ -35,6 +36,7 @@ export default theorem({
       'gradient-bound(x - alpha*beta/(1 - beta)*m)': '1',
     },
   },
+
   mutants: {
     '2*(1 - alpha*mu)^k*Delta + alpha*L*sigma2/(8*mu)': {
       counterexample: noisy(),

@@ -10,15 +10,10 @@ export default theorem({
   summary:
     'With the momentum weight $a = (2\\eta L)^2$, the mean squared gradient norm of STORM is $O(1/k)$ plus a noise ' +
     'floor of order $\\eta^2$',
-  notes:
-    'With a step size of order k^(-1/4), the bound is O(1/sqrt(k)); the rate of momentum/storm needs decreasing ' +
-    'step sizes. Both gradients of a step use the same sample.',
-  source: 'cutkosky2019',
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'dissimilarity(zeta2)', 'bounded-below'],
   method: ['i ~ 1..n', 'v+ = ∇f_i(x) if k = 0 else ∇f_i(x) + (1 - a)*(v - ∇f_i(x-))', 'x+ = x - eta*v+'],
   parameters: { h: '(0, 1]', eta: 'h/(2*L)', a: 'h^2' },
-  testRanges: { T: '1..8' },
   where: { start: '2*Delta/(eta*k)', first: 'zeta2/(h^2*k)', noise: '2*h^2*zeta2' },
   symbols: {
     h: 'step size in units of 1/(2 L)',
@@ -28,6 +23,9 @@ export default theorem({
     noise: 'noise floor',
   },
   claim: 'E[meanGradSquared] <= start + first + noise when k >= 1',
+
+  source: 'cutkosky2019',
+
   proofIdea:
     'Two gradients of one example carry the estimate along, with an error in proportion to the step. Fresh noise ' +
     'enters only with the small weight $a$. The descent lemma has a multiple of the squared step to spare, which ' +
@@ -55,4 +53,9 @@ export default theorem({
       reason: 'the curvature is ten times the assumed L',
     },
   },
+  testRanges: { T: '1..8' },
+
+  notes:
+    'With a step size of order k^(-1/4), the bound is O(1/sqrt(k)); the rate of momentum/storm needs decreasing ' +
+    'step sizes. Both gradients of a step use the same sample.',
 });

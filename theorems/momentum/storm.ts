@@ -10,8 +10,6 @@ export default theorem({
   summary:
     'Under mean-squared smoothness, STORM has a mean squared gradient norm of $O(\\log k/k^{2/3})$ in expectation, ' +
     'without batches',
-  notes: 'SGD has the rate k^(-1/2). The source adapts the step size and the momentum to the observed gradients.',
-  source: 'cutkosky2019',
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'dissimilarity(zeta2)', 'bounded-below'],
   method: [
@@ -19,9 +17,11 @@ export default theorem({
     'v+ = ∇f_i(x) if k = 0 else ∇f_i(x) + (1 - k^(-2/3))*(v - ∇f_i(x-))',
     'x+ = x - (k + 1)^(-1/3)/(2*L)*v+',
   ],
-  testRanges: { T: '1..8' },
   claim: 'E[meanGradSquared] <= (4*L*Delta + (3 + 2*log(k))*zeta2)/k^(2/3) when k >= 1',
+
+  source: 'cutkosky2019',
   provenance: { derived: 'docs/explanation/derivations.md#storm' },
+
   proofIdea:
     'Two gradients of one example carry the estimate along with an error in proportion to the step, and fresh noise ' +
     'enters only with the weight $k^{-2/3}$. Take $f$ plus the squared error of the estimate over $8L^2\\eta$, for ' +
@@ -39,4 +39,7 @@ export default theorem({
       reason: 'the curvature is ten times the assumed L',
     },
   },
+  testRanges: { T: '1..8' },
+
+  notes: 'SGD has the rate k^(-1/2). The source adapts the step size and the momentum to the observed gradients.',
 });

@@ -12,15 +12,17 @@ export default theorem({
   title: 'Triple momentum method',
   summary:
     'On a smooth strongly convex function, $f(x_k) - f^* \\le \\frac{L\\kappa}{2}(1 - 1/\\sqrt{\\kappa})^{2k} D^2$',
-  source: 'vanscoy2018, Theorem 1',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: tripleMomentum,
   parameters: { rho: '1 - 1/sqrt(kappa)' },
-  symbols: { rho: '$\\rho$ contraction factor' },
   when: 'kappa > 1',
+  symbols: { rho: '$\\rho$ contraction factor' },
   claim: 'gap <= L*kappa/2 * rho^(2*k) * D^2 when k >= 1',
+
+  source: 'vanscoy2018, Theorem 1',
   provenance: { published: 'vanscoy2018, Theorem 1' },
+
   proofIdea:
     'A potential adds the squared distance of an extrapolated point to a term that smoothness and strong convexity ' +
     'keep positive. Two interpolation inequalities show that a step multiplies it by $\\rho^2$ at most. Smoothness ' +

@@ -5,15 +5,9 @@ export default theorem({
   summary:
     'On a least-squares problem with two orthogonal examples and condition number $\\kappa$, the second moments of ' +
     'the stochastic heavy-ball method contract by no more than $1 - 4/\\kappa$ per step, for all parameters',
+
   setting:
     'Let SGD with momentum draw, with equal probability, one of two examples at right angles, which one point fits.',
-  notes:
-    'The source shows that the method needs of the order kappa iterations per digit on such a problem, with an ' +
-    'unspecified constant; the constant here is our own. SGD attains about 1 - 2/kappa, and without noise the ' +
-    'heavy-ball method needs only of the order sqrt(kappa) iterations.',
-  source: 'kidambi2018, Proposition 3',
-  tier: 'core',
-
   parameters: { kappa: '[4, inf)', eta: '(0, inf)', beta: '[0, 1)' },
   where: {
     'm(h)': '1 + beta - eta*h',
@@ -28,8 +22,8 @@ export default theorem({
   },
   claims: {
     'heavy ball': {
-      claim: 'max(rho(B(1)), rho(B(1/kappa))) >= 1 - 2*(1 + beta)/kappa',
       summary: 'for every step size and momentum',
+      claim: 'max(rho(B(1)), rho(B(1/kappa))) >= 1 - 2*(1 + beta)/kappa',
       provenance: { derived: 'docs/explanation/derivations.md#momentum-on-two-examples' },
       tightness: { ratio: 0.99, on: tunedParameters() },
       mutants: {
@@ -40,8 +34,8 @@ export default theorem({
       },
     },
     stable: {
-      claim: 'rho(B(1)) < 1 <=> eta < 1 - beta^2',
       summary: 'momentum reduces the largest stable step size',
+      claim: 'rho(B(1)) < 1 <=> eta < 1 - beta^2',
       provenance: { derived: 'docs/explanation/derivations.md#momentum-on-two-examples' },
       mutants: {
         'eta < 1 + beta': {
@@ -52,6 +46,9 @@ export default theorem({
       },
     },
   },
+
+  source: 'kidambi2018, Proposition 3',
+
   proofIdea:
     'Along each axis the second moments follow a linear recursion of their own. The steep example comes only half ' +
     'of the time, and momentum repeats that noise, so that $\\eta$ must stay below $1 - \\beta^2$. Along the flat ' +
@@ -59,6 +56,12 @@ export default theorem({
     '1.',
 
   testRanges: { kappa: '[4, 1000]', eta: '[0.001, 1.2]', beta: '[0, 0.99]' },
+
+  notes:
+    'The source shows that the method needs of the order kappa iterations per digit on such a problem, with an ' +
+    'unspecified constant; the constant here is our own. SGD attains about 1 - 2/kappa, and without noise the ' +
+    'heavy-ball method needs only of the order sqrt(kappa) iterations.',
+  tier: 'core',
 });
 
 function tunedParameters() {

@@ -8,12 +8,6 @@ export default theorem({
   summary:
     'If $\\mathbb{E}\\|g\\|^2 \\le G^2$, SGD with constant heavy-ball or Nesterov momentum and $\\alpha \\propto ' +
     '1/\\sqrt{T}$ has a mean expected gap of $O(1/\\sqrt{T})$',
-  notes:
-    'This is the unified momentum method of the source: s = 0 gives the heavy-ball method, s = 1 Nesterov’s ' +
-    'method, and s = 1/(1 - beta) plain SGD with the step size alpha/(1 - beta). By convexity the bound also holds ' +
-    'at the average iterate, for which the source states it. It is smallest without momentum.',
-  source: 'yang2016',
-  tier: 'core',
 
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: unifiedMomentum,
@@ -31,13 +25,14 @@ export default theorem({
     noise: 'term of the step size',
   },
   claim: 'E[meanGap] <= start + noise when k >= 1',
+
+  source: 'yang2016',
   provenance: { published: 'yang2016' },
+
   proofIdea:
     'Follow the point to which momentum would still carry the run: it takes plain steps of SGD, $1/(1 - \\beta)$ ' +
     'times as long. Expand its squared distance to the minimizer. By convexity, what it is ahead adds differences ' +
     'of the loss, which telescope.',
-
-  testRanges: { T: '1..20', beta: '{0.5, 0, 0.9}', c: '[0.1, 10]' },
   proof: {
     from: 1,
     history: 1,
@@ -52,6 +47,7 @@ export default theorem({
     },
     conclusion: { scale: 'k', 'bounded-below(x-)': 'beta/(1 - beta)' },
   },
+
   tightness: { ratio: 0.9, on: on(absoluteValue(1), { beta: 0.5, s: 0, c: 1, T: 20 }) },
   mutants: {
     '(1 - beta)*D^2/(2*alpha*k) + noise': 'omits the term of the initial gap, which momentum adds',
@@ -63,6 +59,13 @@ export default theorem({
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
+  testRanges: { T: '1..20', beta: '{0.5, 0, 0.9}', c: '[0.1, 10]' },
+
+  notes:
+    'This is the unified momentum method of the source: s = 0 gives the heavy-ball method, s = 1 Nesterov’s ' +
+    'method, and s = 1/(1 - beta) plain SGD with the step size alpha/(1 - beta). By convexity the bound also holds ' +
+    'at the average iterate, for which the source states it. It is smallest without momentum.',
+  tier: 'core',
 });
 
 /** f(x) = |x|. */

@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'With bounded gradients and bounded variance, SGD with constant heavy-ball or Nesterov momentum and $\\alpha ' +
     '\\propto 1/\\sqrt{T}$ has a mean squared gradient norm of $O(1/\\sqrt{T})$ in expectation',
-  source: 'yan2018',
 
   assumes: ['smooth(L)', 'lipschitz(G)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: unifiedMomentum,
@@ -25,6 +24,8 @@ export default theorem({
     noise: 'term of the noise and the momentum',
   },
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
+
+  source: 'yan2018',
   provenance: { published: 'yan2018' },
 
   proofIdea:
@@ -42,6 +43,7 @@ export default theorem({
     },
     conclusion: { scale: 'k', 'bounded-below(x + beta/(1 - beta)*(x - y))': '2*(1 - beta)/alpha' },
   },
+
   tightness: {
     ratio: 0.4,
     on: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { beta: 0, s: 0, alpha: '0.5/L', T: 180 }),

@@ -36,17 +36,11 @@ export default theorem({
   summary:
     'For $N$ orthogonal layers whose units are active with probability $p$, the variance of the squared ' +
     'singular values of the Jacobian tends to $N(1 - p)/p$ with the width, so ReLU networks are not isometric',
+
   setting:
     'Let $\\sigma_i$ be the singular values of a product of $N$ layers $DQ/\\sqrt{p}$ of width $n$. Each $Q$ is a ' +
     'uniformly random orthogonal matrix, each $D$ is diagonal and has ones with probability $p$, else zeros, and ' +
     'all are independent.',
-  notes:
-    'The Jacobian is a product of N factors D Q/sqrt(p), with a Haar orthogonal Q and a diagonal Bernoulli D. ' +
-    'The claim is the exact finite-width form of the limit in the source. The variance is 0 for linear units ' +
-    'and N for ReLU units, and stays bounded if 1 - p = O(1/N).',
-  source: ['pennington2017', 'saxe2014, for linear units'],
-  tier: 'core',
-
   computation: jacobian,
   parameters: { n: '2..inf', N: '1..inf', p: '(0, 1]' },
   symbols: {
@@ -58,12 +52,12 @@ export default theorem({
   claims: {
     spread: {
       claim: 'E[spread] = (n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1) when p < 1',
+      samplingBound:
+        'spread >= 0 and E[spread^2] <= max(1, (p^(-N) - 1)^2)*(n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1)',
       provenance: {
         derived:
           'Let a and b be the expectations of tr(A^2) and (tr A)^2 for A = J J^T. After a Haar rotation, the squared diagonal entries sum to (2 a + b)/(n + 2) in expectation, and the mask adds (1 - p)/p times that to both a and b. So b - a is constant, and 2 a + b grows geometrically.',
       },
-      samplingBound:
-        'spread >= 0 and E[spread^2] <= max(1, (p^(-N) - 1)^2)*(n + 2)/3*((1 + 3*(1 - p)/((n + 2)*p))^N - 1)',
       mutants: {
         'N*(1 - p)/p': {
           counterexample: widthTwoNetwork(3, 0.5),
@@ -80,10 +74,10 @@ export default theorem({
       },
     },
     linear: {
-      claim: 'spread = 0 when p == 1',
       summary: 'linear orthogonal networks are exactly isometric',
-      provenance: { derived: 'A product of orthogonal matrices is orthogonal.' },
+      claim: 'spread = 0 when p == 1',
       scale: '1',
+      provenance: { derived: 'A product of orthogonal matrices is orthogonal.' },
       without: {
         orthogonality: {
           variant: { orthogonal: false },
@@ -93,14 +87,23 @@ export default theorem({
       },
     },
   },
+
+  source: ['pennington2017', 'saxe2014, for linear units'],
+
   proofIdea:
     'Let $A = JJ^T$ for the Jacobian $J$, whose trace has the mean $n$. Follow the means $a$ of ' +
     '$\\operatorname{tr}(A^2)$ and $b$ of $(\\operatorname{tr} A)^2$. After a rotation the squares on the diagonal ' +
     'add up to $(2a + b)/(n + 2)$ on average, and the units add $(1 - p)/p$ times that to both. So $b - a$ stays, ' +
     'and $2a + b$ grows geometrically.',
 
-  testRanges: { n: '2..4', N: '1..3', p: '{0.5, 0.7, 0.9, 1}' },
   examples: [widthTwoNetwork(2, 0.5), widthTwoNetwork(3, 1)],
+  testRanges: { n: '2..4', N: '1..3', p: '{0.5, 0.7, 0.9, 1}' },
+
+  notes:
+    'The Jacobian is a product of N factors D Q/sqrt(p), with a Haar orthogonal Q and a diagonal Bernoulli D. ' +
+    'The claim is the exact finite-width form of the limit in the source. The variance is 0 for linear units ' +
+    'and N for ReLU units, and stays bounded if 1 - p = O(1/N).',
+  tier: 'core',
 });
 
 function widthTwoNetwork(N: number, p: number) {

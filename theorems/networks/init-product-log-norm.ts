@@ -18,18 +18,12 @@ export default theorem({
   title: 'Log-norm of a product of Gaussian layers',
   summary:
     'For $N$ Gaussian linear layers of width $n$ that preserve the mean square, $\\mathbb{E}[\\log\\|h\\|^2] \\le -N/n$',
+
   setting:
     'Let a signal of norm 1 pass $N$ linear layers of width $n$, with independent normal weights of mean 0 and ' +
     'variance $1/n$.',
-  notes:
-    'h is the length of W_N ... W_1 x, for |x| = 1 and independent normal weights of variance 1/n. ' +
-    'The mean of h^2 is 1 at any depth, yet once N is far above n nearly every network loses the signal: that mean ' +
-    'comes from a few lucky ones. In wide networks the logarithm has a mean near -N/n, and a variance near 2 N/n.',
-  source: 'hanin2020',
-
   computation: signal,
   parameters: { n: '1..inf', N: '1..inf' },
-  testRanges: { n: '1..5', N: '1..6' },
   symbols: {
     n: 'units in a layer',
     N: 'number of layers',
@@ -39,11 +33,11 @@ export default theorem({
   claims: {
     typical: {
       claim: 'E[-log(h^2)] >= N/n',
+      samplingBound: 'Var[-log(h^2)] <= N*(2/n + 4/n^2)',
       provenance: {
         derived:
           'Use the claim `exact`, and the inequality psi(x) <= log(x) - 1/(2 x) for the digamma function at x = n/2.',
       },
-      samplingBound: 'Var[-log(h^2)] <= N*(2/n + 4/n^2)',
       tightness: { ratio: 0.85, on: gaussianLayers(4, 6) },
       mutants: { '2*N/n': { counterexample: gaussianLayers(4, 6), reason: 'doubles the decay per layer' } },
       without: {
@@ -55,12 +49,12 @@ export default theorem({
       },
     },
     length: {
+      summary: 'even the mean length falls exponentially',
       claim: 'E[h] <= (1 + 1/(2*n))^(-N/2)',
       provenance: {
         derived:
           'Each layer multiplies the norm by an independent chi variable with n degrees of freedom, over sqrt(n). With x = n/2 its mean is sqrt(x) Γ(x + 1/2)/Γ(x + 1). Use Kershaw’s inequality Γ(x + 1)/Γ(x + 1/2) >= sqrt(x + 1/4).',
       },
-      summary: 'even the mean length falls exponentially',
       tightness: { ratio: 0.9, on: gaussianLayers(4, 6) },
       mutants: {
         '(1 + 1/n)^(-N/2)': {
@@ -71,11 +65,11 @@ export default theorem({
     },
     exact: {
       claim: 'E[log(h^2)] = N*(psi + log(2/n))',
+      samplingBound: 'Var[log(h^2)] <= N*(2/n + 4/n^2)',
       provenance: {
         derived:
           'By rotation invariance, each layer multiplies the squared norm by a chi-square variable with n degrees of freedom, over n. The expected logarithm of that variable is psi(n/2) + log(2).',
       },
-      samplingBound: 'Var[log(h^2)] <= N*(2/n + 4/n^2)',
       mutants: {
         '0': {
           counterexample: gaussianLayers(2, 4),
@@ -84,8 +78,18 @@ export default theorem({
       },
     },
   },
+
+  source: 'hanin2020',
+
   proofIdea:
     'Whatever its direction, a layer multiplies the squared norm by a chi-square variable with $n$ degrees of ' +
     'freedom, over $n$. These factors are independent, so their logarithms add up. Each has the mean ' +
     '$\\psi(n/2) + \\log(2/n)$, and $\\psi(x) \\le \\log x - 1/(2x)$.',
+
+  testRanges: { n: '1..5', N: '1..6' },
+
+  notes:
+    'h is the length of W_N ... W_1 x, for |x| = 1 and independent normal weights of variance 1/n. ' +
+    'The mean of h^2 is 1 at any depth, yet once N is far above n nearly every network loses the signal: that mean ' +
+    'comes from a few lucky ones. In wide networks the logarithm has a mean near -N/n, and a variance near 2 N/n.',
 });

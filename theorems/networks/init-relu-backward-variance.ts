@@ -6,7 +6,6 @@ export default theorem({
   summary:
     'With independent symmetric weights of variance $\\sigma^2/\\text{fan-in}$, each ReLU layer multiplies the ' +
     'mean squared gradient by $\\sigma^2/2$, for any widths',
-  source: 'he2015, Section 2.2',
 
   setting:
     'Let a gradient pass backwards through $N$ ReLU layers without biases. Let their weights have independent fair ' +
@@ -47,6 +46,8 @@ export default theorem({
     J: 'Jacobian of the activations with respect to x',
   },
   claim: 'E[|J_N|_F^2/n_{N+1}] = (sigma^2/2)^N',
+
+  source: 'he2015, Section 2.2',
   provenance: {
     derived:
       'Flipping the signs of row i of W_l turns unit i on or off and keeps the norm of that row of W_l J_{l-1}, which gives the factor 1/2. The signs are independent, so the expected squared norm of the row is sigma^2 times that of a row of J_{l-1}, which by induction is the same for all rows.',
@@ -55,6 +56,7 @@ export default theorem({
   proofIdea:
     'The backward pass uses the same weights, whose independent signs make the cross terms vanish. Each unit is ' +
     'active with probability 1/2.',
+
   mutants: {
     'sigma^(2*N)': 'omits the factor 1/2 of each ReLU layer',
     '1': 'claims that every weight variance preserves the gradient',

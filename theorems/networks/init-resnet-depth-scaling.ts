@@ -5,13 +5,8 @@ export default theorem({
   summary:
     'Each of $N$ residual branches of relative variance $a$ multiplies the expected squared norm by $1 + a$, ' +
     'so $a = 1/N$ keeps the total factor below $e$',
-  setting: 'Let a block add to its signal a random ReLU branch of mean 0, with $a$ times its mean square.',
-  notes:
-    'With a = 1 the squared norm doubles in every block. The source shows that it stays bounded exactly if ' +
-    'the branch scales are summable; this is the exact value for branches with a linear output layer.',
-  source: 'hanin2018',
-  tier: 'core',
 
+  setting: 'Let a block add to its signal a random ReLU branch of mean 0, with $a$ times its mean square.',
   parameters: { n: '2..inf', x: '(-inf, inf)^n', N: '1..inf', s: '(0, inf)', a: 's/N' },
   where: {
     W_l: '~ normal^(n x n)',
@@ -31,15 +26,16 @@ export default theorem({
     h: 'activations',
   },
   claim: 'E[|h_N|^2] = (1 + a)^N*|x|^2',
+  samplingBound: 'Var[|h_N|^2] <= ((1 + (2 + 4/n)*a + (1 + 5/n)*(1 + 2/n)*a^2)^N - (1 + a)^(2*N))*|x|^4',
+
+  source: 'hanin2018',
   provenance: {
     derived:
       'V_l has mean 0, so the branch is uncorrelated with h_l. Its expected squared norm is 2 a/n times that of max(W_l h_l, 0), which is n |h_l|^2/2.',
   },
-  samplingBound: 'Var[|h_N|^2] <= ((1 + (2 + 4/n)*a + (1 + 5/n)*(1 + 2/n)*a^2)^N - (1 + a)^(2*N))*|x|^4',
+
   proofIdea: 'The branch has mean 0 given the signal. So the mixed term vanishes, and the squares add up.',
 
-  testRanges: { n: '2..6', N: '1..8', s: '[0.1, 1]', x: '[-1, 1]^n' },
-  examples: fourLayers(),
   mutants: {
     '2^N*|x|^2': { counterexample: fourLayers(), reason: 'uses the relative variance 1 in place of a' },
     '|x|^2': { counterexample: fourLayers(), reason: 'claims that the branches do not change the norm' },
@@ -51,6 +47,13 @@ export default theorem({
       reason: 'a branch that ends in a ReLU has a positive mean, so the norm grows faster',
     },
   },
+  examples: fourLayers(),
+  testRanges: { n: '2..6', N: '1..8', s: '[0.1, 1]', x: '[-1, 1]^n' },
+
+  notes:
+    'With a = 1 the squared norm doubles in every block. The source shows that it stays bounded exactly if ' +
+    'the branch scales are summable; this is the exact value for branches with a linear output layer.',
+  tier: 'core',
 });
 
 function fourLayers() {

@@ -5,7 +5,6 @@ export default theorem({
   summary:
     'With $N$ branches of scale $\\alpha$, the relative squared change of the gradient is between ' +
     '$(1 + \\alpha^2/2)^N - 1$ and $(1 + \\alpha^2)^N - 1$ in expectation',
-  source: 'marion2025, Propositions 3 and 8',
 
   setting:
     'Let each of $N$ blocks add $\\alpha V\\sigma(h)/\\sqrt{d}$ to its input $h$. The matrix $V$ has independent ' +
@@ -38,23 +37,26 @@ export default theorem({
       mutants: { 'N*alpha^2': 'claims that the change grows only linearly with the depth' },
     },
     lower: {
-      claim: 'E[|J_N - I_d|_F^2/d] >= (1 + alpha^2/2)^N - 1',
       summary: 'without scaling, the gradient grows exponentially with the depth',
+      claim: 'E[|J_N - I_d|_F^2/d] >= (1 + alpha^2/2)^N - 1',
       provenance: { published: 'marion2025, Proposition 8', versionRead: 'JMLR 26' },
       mutants: { '(1 + alpha^2)^N - 1': 'ignores that the activation shrinks negative inputs' },
     },
     forward: {
-      claim: 'P[|h_N - x|^2 <= 2*N*alpha^2/delta*|x|^2] >= 1 - delta when N*alpha^2 <= 1',
       summary: 'with a smaller scale, the network is close to the identity',
+      claim: 'P[|h_N - x|^2 <= 2*N*alpha^2/delta*|x|^2] >= 1 - delta when N*alpha^2 <= 1',
       provenance: { published: 'marion2025, Proposition 3', versionRead: 'JMLR 26' },
       mutants: { 'alpha^2/(2*delta)*|x|^2': 'omits the depth, and divides by 4' },
     },
   },
 
+  source: 'marion2025, Propositions 3 and 8',
+
   proofIdea:
     'A branch has mean 0 given its input, so the mixed terms vanish. Its squared slopes lie between $1/2$ and $1$, ' +
     'so each block multiplies the expected squared norm by a factor between $1 + \\alpha^2/2$ and $1 + \\alpha^2$. ' +
     'Markov’s inequality gives the claim on the activations.',
+
   testRanges: { d: '1..2', N: '1..2', alpha: '[0.05, 2]', x: '[-1, 1]^d', delta: '{0.5, 0.25}' },
 
   notes:

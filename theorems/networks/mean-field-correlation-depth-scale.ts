@@ -32,16 +32,10 @@ export default theorem({
   summary:
     'In infinitely wide random tanh networks, the correlation of two inputs tends to 1 like $\\chi^k$ if $\\chi ' +
     '< 1$, and stays away from 1 if $\\chi > 1$',
+
   setting:
     'Let two inputs of a correlation that is not negative pass an infinitely wide random tanh network, in which ' +
     'their lengths have settled.',
-  notes:
-    'In the ordered phase both bounds have the depth scale -1/log(chi) of the source; they hold at every ' +
-    'depth, not only asymptotically. At the edge of chaos, chi = 1, the convergence is no faster than 1/k. In ' +
-    'the chaotic phase the lower bound tends to chi (chi - 1)/kappa.',
-  source: ['schoenholz2017, Section 3', 'poole2016'],
-  tier: 'core',
-
   computation: correlationMap,
   symbols: {
     k: 'number of layers',
@@ -65,8 +59,8 @@ export default theorem({
       mutants: { 'chi^(2*k)*start': 'squares the factor chi of each layer' },
     },
     chaos: {
-      claim: 'apart >= chi^k*start/(1 + kappa/chi*start*S)',
       summary: 'a matching lower bound',
+      claim: 'apart >= chi^k*start/(1 + kappa/chi*start*S)',
       provenance: {
         derived:
           'That series is a probability generating function with second derivative kappa at 1. The second-moment inequality gives 1/d+ <= 1/(chi d) + kappa/chi^2. Unroll the recursion.',
@@ -75,11 +69,20 @@ export default theorem({
       mutants: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the second-order term' },
     },
   },
+
+  source: ['schoenholz2017, Section 3', 'poole2016'],
+
   proofIdea:
     'By Mehler’s formula a layer maps the correlation by a power series without negative coefficients, which at 1 ' +
     'has the value 1, the slope $\\chi$ and the curvature $\\kappa$. So it is the generating function of a ' +
     'branching process, and $d_k$ a survival probability. Convexity gives $d^+ \\le \\chi d$, and the second moment ' +
     'gives $1/d^+ \\le 1/(\\chi d) + \\kappa/\\chi^2$.',
+
+  notes:
+    'In the ordered phase both bounds have the depth scale -1/log(chi) of the source; they hold at every ' +
+    'depth, not only asymptotically. At the edge of chaos, chi = 1, the convergence is no faster than 1/k. In ' +
+    'the chaotic phase the lower bound tends to chi (chi - 1)/kappa.',
+  tier: 'core',
 });
 
 function orderedPhase() {

@@ -30,11 +30,8 @@ export default theorem({
   summary:
     'In a tanh network with Gaussian weights, the expected variance of the preactivations is at most that of ' +
     'the infinite-width recursion',
-  setting: 'Let a signal pass a tanh network with independent normal weights and biases.',
-  notes:
-    'In the wide network a layer turns q into sigma_w^2 E[tanh(sqrt(q) z)^2] + sigma_b^2, for a standard normal z.',
-  source: 'poole2016',
 
+  setting: 'Let a signal pass a tanh network with independent normal weights and biases.',
   computation: network,
   symbols: {
     k: 'layer',
@@ -47,11 +44,11 @@ export default theorem({
   claims: {
     every: {
       claim: 'E[variance] <= q',
+      samplingBound: 'sb2 <= variance <= sw2 + sb2',
       provenance: {
         derived:
           'Given the earlier layers, the preactivations are normal with the variance V, so the next V has the mean F(V) = sw2 E[tanh(sqrt(V) z)^2] + sb2. The derivative of tanh(sqrt(s))^2 is tanh(x)/(x cosh(x)^2) at x = sqrt(s), which is positive and decreasing. So F is increasing and concave, and by Jensen’s inequality and induction E[F(V)] <= F(E[V]) <= F(q), the next q.',
       },
-      samplingBound: 'sb2 <= variance <= sw2 + sb2',
       tightness: { ratio: 0.9, on: tanhNetwork(16, 3) },
       mutants: { 'sb2 + (q - sb2)/2': 'halves the contribution of the weights to the variance' },
       without: {
@@ -62,17 +59,23 @@ export default theorem({
       },
     },
     second: {
+      summary: 'an equality in the first two layers, at any width',
       claim: 'E[variance] = q when k <= 2',
+      samplingBound: 'sb2 <= variance <= sw2 + sb2',
       provenance: {
         derived:
           'In the first layer V = q is not random. So the second V has the mean F(q), with the map F in the derivation of the claim `every`.',
       },
-      samplingBound: 'sb2 <= variance <= sw2 + sb2',
-      summary: 'an equality in the first two layers, at any width',
       mutants: { 'sw2 + sb2': 'claims the variance of fully saturated units' },
     },
   },
+
+  source: 'poole2016',
+
   proofIdea:
     'The variance of a layer is on average a rising, concave function of that before. By Jensen’s inequality ' +
     'randomness only lowers it, and at infinite width there is none.',
+
+  notes:
+    'In the wide network a layer turns q into sigma_w^2 E[tanh(sqrt(q) z)^2] + sigma_b^2, for a standard normal z.',
 });

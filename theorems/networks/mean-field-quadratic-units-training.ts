@@ -44,16 +44,10 @@ export default theorem({
   summary:
     'Under gradient flow, $N$ quadratic units with Gaussian initialization stay within a factor $1 + ' +
     'O(\\sqrt{d/N})$ of their mean-field limit at all times, with high probability',
+
   setting:
     'Let $N$ units answer $y_N(z) = \\langle z, Pz\\rangle$, with $P$ the mean of $w_i w_i^T$, and follow gradient ' +
     'flow on $N\\|P - Y\\|_F^2/4$. Let $y_\\infty$ be the answer of infinitely many, for which $P$ starts as $I$.',
-  notes:
-    'The network is the quadratic form of P = mean_i w_i w_i^T, and the loss is |P - Y|_F^2 for a symmetric ' +
-    'Y. The source treats general activations, with a bound that grows exponentially in time; this special ' +
-    'case is uniform in time.',
-  source: 'mei2018, for the limit',
-  tier: 'core',
-
   computation: widths,
   parameters: { delta: '(0, 1)' },
   where: { eps: '(sqrt(d) + sqrt(2*log(2/delta)))/sqrt(N)' },
@@ -89,8 +83,8 @@ export default theorem({
       },
     },
     ratio: {
-      claim: 'apart <= start',
       summary: 'training never increases the largest output ratio',
+      claim: 'apart <= start',
       provenance: {
         derived:
           'At any width, Q = P^-1 solves the same linear equation dQ/dt = 2 I - Q Y - Y Q. So Q is a congruence of its initial value plus a positive semidefinite matrix that does not depend on it. Neither operation increases the ratio of two quadratic forms.',
@@ -111,6 +105,9 @@ export default theorem({
       },
     },
   },
+
+  source: 'mei2018, for the limit',
+
   proofIdea:
     'At any width $P$ follows the same equation, and its inverse a linear one: $\\dot Q = 2I - QY - YQ$. So $Q$ is ' +
     'its start, turned and stretched, plus a positive matrix that is the same for all starts. Neither of these ' +
@@ -118,6 +115,12 @@ export default theorem({
     '$I$.',
 
   testRanges: { delta: '{0.5, 0.2}' },
+
+  notes:
+    'The network is the quadratic form of P = mean_i w_i w_i^T, and the loss is |P - Y|_F^2 for a symmetric ' +
+    'Y. The source treats general activations, with a bound that grows exponentially in time; this special ' +
+    'case is uniform in time.',
+  tier: 'core',
 });
 
 function wideNetwork(half: number) {

@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'On a scale-invariant loss that is smooth on the unit sphere, gradient descent with any step size has a ' +
     'mean squared normalized gradient of $O(1/k)$',
-  notes:
-    '|x| |∇f(x)| is the gradient norm at the normalized weights. Steps that are too large increase |x|, which ' +
-    'lowers the effective step size. The source has the same rate with other constants. The rate also ' +
-    'holds for -f, so only the claim on one step excludes gradient ascent.',
-  source: 'arora2019',
-  tier: 'core',
 
   assumes: ['scale-invariant', 'sphere-smooth(L)'],
   method: gradientDescent,
@@ -39,8 +33,8 @@ export default theorem({
       },
     },
     norm: {
-      claim: '|x|^2 <= (1 + B)*size^2',
       summary: 'the norm stays bounded',
+      claim: '|x|^2 <= (1 + B)*size^2',
       provenance: {
         derived:
           'Let N = |x|^2/|x0|^2. Since |∇f(x)| <= L/|x|, a step adds at most h^2/N, so N <= 1 + h^2 when it first reaches h. From then on the descent lemma applies, and a step lowers f by at least eta |∇f(x)|^2/2. On the sphere f varies by at most pi^2 L/4, so N gains at most pi^2 h/2.',
@@ -54,8 +48,8 @@ export default theorem({
       },
     },
     descent: {
-      claim: 'eta*(1 - h/2)*|∇f(x)|^2 <= f(x) - f(x+) when h <= 1',
       summary: 'a short step descends',
+      claim: 'eta*(1 - h/2)*|∇f(x)|^2 <= f(x) - f(x+) when h <= 1',
       provenance: {
         derived:
           'The norm never falls below |x0|, also along a step, so the curvature is at most L/|x0|^2. Apply the descent lemma.',
@@ -68,14 +62,15 @@ export default theorem({
       },
     },
   },
+
+  source: 'arora2019',
+
   proofIdea:
     'The gradient is orthogonal to the weights, so a step adds its own square to their squared norm. Below ' +
     '$\\eta L$ that norm may jump, but by $\\eta^2L^2/\\|x\\|^2$ at most. Above it steps descend, and add at most ' +
     '$2\\eta$ times the decrease of the loss, whose range is below $\\pi^2L/4$. So the squared steps have a bounded ' +
     'sum.',
 
-  examples: planarRayleighQuotient(0.2, 20),
-  testRanges: { h: '[0.01, 1000]' },
   without: {
     'weights that may grow': {
       method: 'x+ = (x - eta*∇f(x))*|x|/|x - eta*∇f(x)|',
@@ -83,6 +78,14 @@ export default theorem({
       reason: 'if the weights are projected onto a sphere, a large effective step size never decreases',
     },
   },
+  examples: planarRayleighQuotient(0.2, 20),
+  testRanges: { h: '[0.01, 1000]' },
+
+  notes:
+    '|x| |∇f(x)| is the gradient norm at the normalized weights. Steps that are too large increase |x|, which ' +
+    'lowers the effective step size. The source has the same rate with other constants. The rate also ' +
+    'holds for -f, so only the claim on one step excludes gradient ascent.',
+  tier: 'core',
 });
 
 function planarRayleighQuotient(h: number, T: number, start = [1, 1]) {

@@ -6,13 +6,11 @@ export default theorem({
   summary:
     'Scaling a positive definite $d \\times d$ matrix to unit diagonal gives a condition number within a ' +
     'factor $d$ of the best diagonal scaling',
-  setting: 'Let the centred features of least squares be scaled to variance 1, and in any other way.',
-  source: 'vandersluis1969',
 
+  setting: 'Let the centred features of least squares be scaled to variance 1, and in any other way.',
   parameters: { n: '2..inf', d: '2..inf', X: '(-inf, inf)^(n x d)', s: '(0, inf)^d' },
-  testRanges: { n: '2..7', d: '2..5', X: '[-1, 1]^(n x d)', s: '[0.1, 10]^d' },
-  when: 'lambdaMin(A) > 0.001',
   where: { A: "X'*X/n", D: 'diag(1/sqrt(diag(A)))', S: 'diag(s)', 'kappa(M)': 'lambdaMax(M)/lambdaMin(M)' },
+  when: 'lambdaMin(A) > 0.001',
   symbols: {
     X: 'centered inputs',
     A: 'their covariance, the Hessian',
@@ -31,9 +29,9 @@ export default theorem({
       },
     },
     two: {
+      summary: 'two features have no better scale',
       claim: 'kappa(D*A*D) <= kappa(S*A*S) when d == 2',
       provenance: { conjectured: true },
-      summary: 'two features have no better scale',
       tightness: { ratio: 1, on: on({ X: rows('1 0.6; 0 0.8'), s: [1, 1] }) },
       mutants: {
         'kappa(A) <= kappa(S*A*S) when d == 2': {
@@ -43,8 +41,13 @@ export default theorem({
       },
     },
   },
+
+  source: 'vandersluis1969',
+
   proofIdea:
     'With unit variances the trace is $d$, and so the largest eigenvalue at most $d$. Any other scaling has a ' +
     'largest eigenvalue of at least its largest variance. Its least one is at most that variance times the least ' +
     'one here.',
+
+  testRanges: { n: '2..7', d: '2..5', X: '[-1, 1]^(n x d)', s: '[0.1, 10]^d' },
 });

@@ -18,15 +18,10 @@ export default theorem({
   summary:
     'On a scale-invariant loss, SGD with weight decay equals SGD without it, with a learning rate that grows ' +
     'like $(1 - \\eta\\lambda)^{-2k}$, up to the scale of the weights',
-  notes:
-    'x has weight decay; z has none, but a rate that grows exponentially. They differ by a positive factor, and so are the same ' +
-    'network in every step. Only eta/|x|^2 matters: a start c times as long needs c^2 times the rate.',
-  source: ['vanlaarhoven2017', 'li2020, Theorem 2.1'],
 
   assumes: ['finite-sum(n)', 'scale-invariant@each'],
   method: runs('c^2*eta/(1 - eta*lambda)^(2*k + 1)'),
   parameters: { h: '(0, inf)', eta: 'h*size^2/spread', c: '(0, inf)', a: '(0, 1)', lambda: 'a/eta' },
-  testRanges: { T: '1..12', h: '[0.05, 1]', c: '[0.2, 5]', a: '[0.0005, 0.3]' },
   symbols: {
     spread: '$M$ largest loss [F]',
     size: '$r$ norm of the weights at the start [X]',
@@ -35,8 +30,11 @@ export default theorem({
     lambda: '$\\lambda$ weight decay [F/X^2]',
   },
   claim: '|x - (1 - eta*lambda)^k*z/c| = 0',
-  provenance: { published: 'li2020, Theorem 2.1' },
   scale: 'size',
+
+  source: ['vanlaarhoven2017', 'li2020, Theorem 2.1'],
+  provenance: { published: 'li2020, Theorem 2.1' },
+
   proofIdea:
     'The loss ignores the scale, so at $cx$ the gradient is $c$ times smaller, and a step size $c^2$ times as large ' +
     'leads to $c$ times the same point. Decay is such a change of scale, by $1 - \\eta\\lambda$ in each step. ' +
@@ -64,4 +62,9 @@ export default theorem({
       reason: 'a constant added to the variance breaks scale invariance',
     },
   },
+  testRanges: { T: '1..12', h: '[0.05, 1]', c: '[0.2, 5]', a: '[0.0005, 0.3]' },
+
+  notes:
+    'x has weight decay; z has none, but a rate that grows exponentially. They differ by a positive factor, and so are the same ' +
+    'network in every step. Only eta/|x|^2 matters: a start c times as long needs c^2 times the rate.',
 });

@@ -6,7 +6,6 @@ export default theorem({
   summary:
     'On a scale-invariant loss the gradient is orthogonal to the weights, so each SGD step adds its squared ' +
     'length to $\\|x\\|^2$',
-  source: ['vanlaarhoven2017', 'arora2019', 'salimans2016'],
 
   assumes: ['finite-sum(n)', 'scale-invariant@each'],
   method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x)'],
@@ -18,8 +17,8 @@ export default theorem({
   },
   claims: {
     growth: {
-      claim: '|x|^2 = |x0|^2 + sum_{j<k} |x_{j+1} - x_j|^2',
       summary: 'each step adds its squared length to the squared norm',
+      claim: '|x|^2 = |x0|^2 + sum_{j<k} |x_{j+1} - x_j|^2',
       provenance: { published: 'arora2019' },
       mutants: {
         '|x0|^2': 'claims a constant norm, which holds only for gradient flow',
@@ -38,10 +37,10 @@ export default theorem({
       },
     },
     orthogonal: {
-      claim: '<∇f(x), x> = 0',
       summary: 'the gradient is orthogonal to the weights',
-      provenance: { published: 'arora2019' },
+      claim: '<∇f(x), x> = 0',
       scale: 'spread',
+      provenance: { published: 'arora2019' },
       without: {
         'scale-invariant': {
           counterexample: withEpsilon(),
@@ -50,10 +49,10 @@ export default theorem({
       },
     },
     lengths: {
-      claim: '|∇f(c*x) - ∇f(x)/c| = 0',
       summary: 'multiplying the weights by c divides the gradient by c',
-      provenance: { published: 'arora2019' },
+      claim: '|∇f(c*x) - ∇f(x)/c| = 0',
       scale: 'spread/size',
+      provenance: { published: 'arora2019' },
       mutants: {
         '|∇f(c*x) - c*∇f(x)| = 0': 'claims that the gradient is multiplied by c',
         '|∇f(c*x) - ∇f(x)| = 0': 'claims that the gradient does not depend on the scale',
@@ -61,9 +60,12 @@ export default theorem({
     },
   },
 
+  source: ['vanlaarhoven2017', 'arora2019', 'salimans2016'],
+
   proofIdea:
     'The loss is constant along each ray from the origin, so each gradient is orthogonal to the weights. By the ' +
     'Pythagorean theorem, a step adds its squared length to their squared norm.',
+
   testRanges: { T: '1..20', eta: '[0.01*size^2/spread, 2*size^2/spread]', c: '[0.1, 10]' },
 
   tier: 'core',

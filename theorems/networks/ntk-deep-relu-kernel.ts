@@ -27,15 +27,10 @@ export default theorem({
   summary:
     'At He initialization, the tangent kernel of a ReLU network of depth $L$ satisfies $\\mathbb{E}[K(a, a)] = ' +
     '2L\\|a\\|^2/d$, at any width',
+
   setting:
     'Let a ReLU network have one output, no biases, and weights that are independent standard normal parameters ' +
     'times the square root of 2 over the fan-in.',
-  notes:
-    'This is the diagonal of the infinite-width kernel of Jacot et al., to which every layer contributes ' +
-    'equally. Off the diagonal their recursion holds only in the limit.',
-  source: ['jacot2018', 'he2015'],
-  tier: 'core',
-
   computation: network,
   symbols: {
     depth: '$L$ number of layers',
@@ -44,12 +39,15 @@ export default theorem({
     kernel: '$\\frac{d K}{2 \\|a\\|^2}$ tangent kernel K of an input a with itself, in units of 2 |a|^2/d',
   },
   claim: 'E[kernel] = depth',
+  // The activations and the gradients fluctuate as in networks/init-he-forward-variance.
+  samplingBound: 'kernel >= 0 and E[kernel^2] <= depth^2*(1 + 5/width)^depth',
+
+  source: ['jacot2018', 'he2015'],
   provenance: {
     derived:
       'A layer with the input h of size n contributes 2 |h|^2/n times the sum of the squared derivatives of the output in its preactivations. Negating a row w of weights switches its unit on or off and keeps <w, u>^2. So in expectation a hidden layer keeps the mean squared entry of the signal, and of any perturbation u that is propagated with it (u is 0 once all units of a layer are off). Hence E|h|^2/n = |a|^2/d. Given a nonzero h, each of m hidden units is on with probability 1/2, and then has the expected squared derivative 2/m. The sum is 1, as it is for the output layer. So every layer contributes 2 |a|^2/d.',
   },
-  // The activations and the gradients fluctuate as in networks/init-he-forward-variance.
-  samplingBound: 'kernel >= 0 and E[kernel^2] <= depth^2*(1 + 5/width)^depth',
+
   proofIdea:
     'A layer adds the squared signal into it times the squared gradient out of it. These weights keep both on ' +
     'average, forwards and backwards.',
@@ -62,4 +60,9 @@ export default theorem({
       reason: 'with the variance 1/fan-in, each hidden layer halves the kernel',
     },
   },
+
+  notes:
+    'This is the diagonal of the infinite-width kernel of Jacot et al., to which every layer contributes ' +
+    'equally. Off the diagonal their recursion holds only in the limit.',
+  tier: 'core',
 });

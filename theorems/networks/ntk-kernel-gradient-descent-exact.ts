@@ -8,14 +8,11 @@ export default theorem({
   summary:
     'With a fixed kernel, the residual along the eigenvector with eigenvalue $\\lambda_i$ decreases like $(1 - ' +
     '\\eta\\lambda_i)^k$',
+
   setting:
     'Let gradient descent train a network that is linear in its weights, on half the squared errors of its ' +
     'predictions $p$, which start at 0. Let its tangent kernel $K$ have the eigenvalues $\\lambda_i$ and the ' +
     'orthonormal eigenvectors $v_i$.',
-  notes:
-    'A network that is linear in its weights, with the Jacobian J, has the tangent kernel K = J J^T. Labels that lie along large eigenvalues are learned first.',
-  source: ['jacot2018', 'folklore: Landweber iteration'],
-
   parameters: {
     n: '1..inf',
     lambda: '[0, inf)^n',
@@ -24,7 +21,6 @@ export default theorem({
     eta: '(0, inf)',
     k: '1..inf',
   },
-  testRanges: { n: '1..4', lambda: '[0, 1]^n', S: '[-2, 2]^(n x n)', y: '[-2, 2]^n', eta: '(0, 2)', k: '1..10' },
   where: {
     v: "expm(S - S')",
     K: "v'*diag(lambda)*v",
@@ -42,8 +38,11 @@ export default theorem({
     k: 'steps',
   },
   claim: '|y - p_k|^2 = sum_i (1 - eta*lambda_i)^(2*k)*<v_i, y>^2',
-  provenance: { derived: 'Each step multiplies the residual y - p by I - eta K. Expand it in the eigenvectors of K.' },
   scale: '1',
+
+  source: ['jacot2018', 'folklore: Landweber iteration'],
+  provenance: { derived: 'Each step multiplies the residual y - p by I - eta K. Expand it in the eigenvectors of K.' },
+
   proofIdea:
     'A step multiplies the errors by $I - \\eta K$. Along an eigenvector that is a number. Add up the squares of ' +
     'these parts.',
@@ -59,4 +58,8 @@ export default theorem({
       reason: 'applying tanh to the outputs makes the kernel change during training',
     },
   },
+  testRanges: { n: '1..4', lambda: '[0, 1]^n', S: '[-2, 2]^(n x n)', y: '[-2, 2]^n', eta: '(0, 2)', k: '1..10' },
+
+  notes:
+    'A network that is linear in its weights, with the Jacobian J, has the tangent kernel K = J J^T. Labels that lie along large eigenvalues are learned first.',
 });

@@ -8,15 +8,11 @@ export default theorem({
   summary:
     'With probability $1 - \\delta$, the tangent kernel of $m$ ReLU units on $n$ examples is within ' +
     '$n\\sqrt{\\log(2n^2/\\delta)/(2m)}$ of its mean in Frobenius norm',
+
   setting:
     'Let $H$ be the tangent kernel of $m$ ReLU units in their independent normal input weights, on $n$ inputs of ' +
     'norm 1.',
-  notes: 'By Weyl’s inequality its least eigenvalue, which sets the pace of training, is as near to that of the mean.',
-  source: 'du2019',
-
   parameters: { n: '2..inf', d: '2..inf', r: '(-inf, inf)^(n x d)', m: '10..inf', delta: '(0, 1)' },
-  testRanges: { n: '2..4', d: '2..4', r: '[-1, 1]^(n x d)', m: '10..60', delta: '{0.2, 0.1, 0.05}' },
-  when: 'min_i |r_i| > 0.1',
   where: {
     x_i: 'r_i/|r_i|',
     G: "max(-1, min(1, x*x'))",
@@ -26,6 +22,7 @@ export default theorem({
     'H_{i<=n,j<=n}': 'G_ij*<a_i, a_j>/m',
     K_ij: 'G_ij*(pi - acos(G_ij))/(2*pi)',
   },
+  when: 'min_i |r_i| > 0.1',
   symbols: {
     n: 'examples',
     r: 'any vectors',
@@ -57,13 +54,13 @@ export default theorem({
       },
     },
     mean: {
+      summary: 'the kernel of infinite width is its mean',
       claim: 'E[H_{1,2}] = g*(pi - acos(g))/(2*pi)',
+      samplingBound: 'min(0, g) <= H_{1,2} <= max(0, g)',
       provenance: {
         derived:
           'In the plane of the two inputs, the direction of a normal weight vector is uniform. The unit is on for both in the intersection of two half-planes, which has the angle pi - acos(g).',
       },
-      summary: 'the kernel of infinite width is its mean',
-      samplingBound: 'min(0, g) <= H_{1,2} <= max(0, g)',
       mutants: {
         '(pi - acos(g))/(2*pi)': {
           counterexample: correlatedInputs,
@@ -73,9 +70,16 @@ export default theorem({
       },
     },
   },
+
+  source: 'du2019',
+
   proofIdea:
     'A unit adds the product of two inputs if it is on for both, which has the probability ' +
     '$(\\pi - \\theta)/(2\\pi)$ at the angle $\\theta$. So each entry is a mean of $m$ independent terms in a range ' +
     'of length 1. Use Hoeffding’s inequality for each of the $n^2$.',
+
   examples: correlatedInputs,
+  testRanges: { n: '2..4', d: '2..4', r: '[-1, 1]^(n x d)', m: '10..60', delta: '{0.2, 0.1, 0.05}' },
+
+  notes: 'By Weyl’s inequality its least eigenvalue, which sets the pace of training, is as near to that of the mean.',
 });

@@ -7,7 +7,6 @@ export default theorem({
     'If the initial tangent kernel has smallest eigenvalue $\\lambda$ and the width is $m \\ge ' +
     '64n^3\\|y\\|^2/\\lambda^4$, the residual decreases like $(1 - \\eta\\lambda/2)^k$ and each unit moves by ' +
     '$O(1/\\sqrt{m})$',
-  source: 'du2019, Theorem 4.1',
 
   setting:
     'Let gradient descent with $\\eta \\le 1/n$ train the hidden weights of ' +
@@ -74,18 +73,21 @@ export default theorem({
       },
     },
     lazy: {
-      claim: 'max_l max(|U_{k,l} - S_l|, |V_{k,l} - S_l|) <= 2*sqrt(n/m)*|y|/lambda when m >= 64*n^3*|y|^2/lambda^4',
       summary: 'the distance that a unit moves',
+      claim: 'max_l max(|U_{k,l} - S_l|, |V_{k,l} - S_l|) <= 2*sqrt(n/m)*|y|/lambda when m >= 64*n^3*|y|^2/lambda^4',
       provenance: { derived: 'Sum the geometric series in the derivation of the first claim.' },
       tightness: { ratio: 0.49, on: on(oneExample(1, 3), { k: 19, eta: 0.5 }) },
       mutants: { '2*sqrt(n)/m*|y|/lambda': 'claims that a unit moves by O(1/m) instead of O(1/sqrt(m))' },
     },
   },
 
+  source: 'du2019, Theorem 4.1',
+
   proofIdea:
     'A step multiplies the errors by $I - \\eta K$, and $K$ is within $2n\\rho$ of the first kernel while no unit ' +
     'has moved by more than $\\rho$. For $\\rho = \\lambda/(4n)$ half of its least eigenvalue is left. A unit moves ' +
     'by at most $\\eta\\sqrt{n/m}\\,\\|e_k\\|$ in a step. At this width that geometric series stays below $\\rho$.',
+
   examples: twoExamples(),
   testRanges: {
     n: '1..4',

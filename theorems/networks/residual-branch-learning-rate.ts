@@ -36,17 +36,11 @@ export default theorem({
   summary:
     'At a minimum with weight norm $R$, $N$ layers $I + aW_l$ have a sharpness of at most ' +
     '$a^2N\\exp(2a\\sqrt{N}R)$, which does not depend on the depth for $a = 1/\\sqrt{N}$',
+
   setting:
     'Let the product of $N$ matrices $I + aW_l$ equal a target whose largest singular value is $s$, and let all ' +
     '$W_l$ together have the Euclidean norm $R$. The left side is the sharpness there of half their squared ' +
     'distance.',
-  notes:
-    'The loss is the squared error on whitened inputs, and gradient descent is stable for step sizes below 2 ' +
-    'over the sharpness. With a = 1 these fall like 1/N or faster. The scaling 1/sqrt(N) is that of Yang et ' +
-    'al.; the upper bound is ours.',
-  source: ['yang2023, for the scale of the branches', 'mulayoff2020, for the lower bound'],
-  tier: 'core',
-
   computation: minimum,
   symbols: {
     N: 'number of layers',
@@ -66,17 +60,26 @@ export default theorem({
       mutants: { 'a^2*N*exp(a*sqrt(N)*R)': { counterexample: identicalLayers(1), reason: 'halves the exponent' } },
     },
     below: {
-      claim: 'sharpness >= a^2*N*s^(2 - 2/N)',
       summary: 'a lower bound at every minimum',
+      claim: 'sharpness >= a^2*N*s^(2 - 2/N)',
       provenance: { derived: 'Rescale the lower bound of Mulayoff and Michaeli for the layers I + a W_l by a^2.' },
       tightness: { ratio: 1, on: identicalLayers(1) },
       mutants: { 'a*N*s^(2 - 2/N)': 'replaces a^2 by the branch scale a' },
     },
   },
+
+  source: ['yang2023, for the scale of the branches', 'mulayoff2020, for the lower bound'],
+
   proofIdea:
     'At a minimum the Hessian is $J^T J$, and each layer adds at most $a^2$ times the squared product of the norms ' +
     'of the others. That product is at most $\\exp(a\\sum_l \\|W_l\\|)$. By Cauchy-Schwarz the sum is at most ' +
     '$\\sqrt{N}R$.',
+
+  notes:
+    'The loss is the squared error on whitened inputs, and gradient descent is stable for step sizes below 2 ' +
+    'over the sharpness. With a = 1 these fall like 1/N or faster. The scaling 1/sqrt(N) is that of Yang et ' +
+    'al.; the upper bound is ours.',
+  tier: 'core',
 });
 
 function identicalLayers(w: number) {

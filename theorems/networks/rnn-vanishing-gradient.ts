@@ -9,13 +9,9 @@ export default theorem({
   summary:
     'If the activation has slopes of at most $\\gamma$, the Jacobian over $T$ time steps has a norm of at most ' +
     '$(\\gamma\\|W\\|)^T$',
-  setting: 'Let $J$ be the Jacobian of the state of a recurrent network with the weights $W$, over $T$ steps.',
-  notes: 'Of the units only their largest slope counts: it is 1 for tanh and linear units, and 1/4 for sigmoids.',
-  source: 'pascanu2013, Section 2.1',
 
+  setting: 'Let $J$ be the Jacobian of the state of a recurrent network with the weights $W$, over $T$ steps.',
   parameters: { n: '1..inf', T: '1..inf', W: '(-inf, inf)^(n x n)', u: '(-inf, inf)^(T x n)', gamma: '(0, inf)' },
-  testRanges: { T: '1..12', n: '1..4', W: '[-2, 2]^(n x n)', u: '[-1, 1]^(T x n)', gamma: '[0.25, 1]' },
-  when: '|W|_2 > 0.1',
   where: {
     z_t: 'W*h_t + u_{t+1}',
     h_0: '0_n',
@@ -23,6 +19,7 @@ export default theorem({
     J_0: 'I_n',
     'J_{t+1}': 'diag(gamma/cosh(z_t)^2)*W*J_t',
   },
+  when: '|W|_2 > 0.1',
   symbols: {
     T: 'steps',
     W: 'weights',
@@ -33,7 +30,10 @@ export default theorem({
     J: 'Jacobian of the state in the first one',
   },
   claim: '|J_T|_2 <= (gamma*|W|_2)^T',
+
+  source: 'pascanu2013, Section 2.1',
   provenance: { published: 'pascanu2013, Section 2.1' },
+
   proofIdea:
     'By the chain rule the Jacobian is a product of $T$ weight matrices and $T$ diagonal matrices of activation ' +
     'derivatives. The norm of a product is at most the product of the norms.',
@@ -52,4 +52,7 @@ export default theorem({
       reason: 'the derivative of the activation is twice the assumed bound',
     },
   },
+  testRanges: { T: '1..12', n: '1..4', W: '[-2, 2]^(n x n)', u: '[-1, 1]^(T x n)', gamma: '[0.25, 1]' },
+
+  notes: 'Of the units only their largest slope counts: it is 1 for tanh and linear units, and 1/4 for sigmoids.',
 });

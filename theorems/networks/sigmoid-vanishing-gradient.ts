@@ -7,7 +7,6 @@ const steepest = (N: number) => on({ x: [0.5], W: tabulate(N, () => [[4]]), b: t
 export default theorem({
   title: 'Vanishing gradients of sigmoid networks',
   summary: 'The Jacobian of a sigmoid network has a norm of at most $\\prod_l \\|W_l\\|/4$',
-  source: 'bengio1994',
 
   setting:
     'Let $J_N$ be the Jacobian of a network with $N$ sigmoid layers of any weights $W_l$, from its input to its ' +
@@ -31,6 +30,8 @@ export default theorem({
     J: 'Jacobian of the activations with respect to x',
   },
   claim: '|J_N|_2 <= prod_{l<=N} (|W_l|_2/4)',
+
+  source: 'bengio1994',
   provenance: {
     derived:
       'The Jacobian is a product of the matrices W_l and of diagonal matrices of slopes of the sigmoid, which are at most 1/4. The spectral norm is submultiplicative.',
@@ -39,6 +40,7 @@ export default theorem({
   proofIdea:
     'By the chain rule the Jacobian is a product of the layers and of diagonal matrices of activation derivatives. ' +
     'The derivative of a sigmoid is $s(1 - s) \\le 1/4$.',
+
   tightness: { ratio: 1, on: [steepest(1), steepest(6)] },
   mutants: {
     '(prod_{l<=N} |W_l|_2)/4^(N + 1)': 'has N + 1 factors 1/4 for N layers',

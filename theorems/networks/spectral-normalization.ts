@@ -3,7 +3,6 @@ import { on, theorem } from 'boundlab';
 export default theorem({
   title: 'Spectral normalization makes a network 1-Lipschitz',
   summary: 'If every layer is divided by its spectral norm, a ReLU network of any depth is 1-Lipschitz',
-  source: 'miyato2018, equations (7) and (8)',
 
   setting: 'Let two inputs pass $N$ ReLU layers, each of which is divided by its spectral norm.',
   where: [
@@ -19,7 +18,14 @@ export default theorem({
   ],
   symbols: { N: 'depth', W: 'layers before normalization', u: 'activations for x', v: 'activations for y' },
   claim: '|u_N - v_N| <= |x - y|',
+
+  source: 'miyato2018, equations (7) and (8)',
   provenance: { published: 'miyato2018, equations (7) and (8)', versionRead: 'ICLR 2018' },
+
+  proofIdea:
+    'A linear layer multiplies a distance by at most its spectral norm, and ReLU increases no distance. The ' +
+    'Lipschitz constant of a composition is at most the product of the constants.',
+
   tightness: { ratio: 1, on: rankOneLayers() },
   mutants: { '|x - y|/sqrt(d)': 'claims the constant of a layer with the largest singular value 1/sqrt(d)' },
   without: {
@@ -29,10 +35,6 @@ export default theorem({
       reason: 'normalizing the mean squared row, as weight normalization does, allows the factor sqrt(d) in each layer',
     },
   },
-
-  proofIdea:
-    'A linear layer multiplies a distance by at most its spectral norm, and ReLU increases no distance. The ' +
-    'Lipschitz constant of a composition is at most the product of the constants.',
   testRanges: { N: '1..4', d: '1..3', x: '[-3, 3]^d', y: '[-3, 3]^d', W: '[-2, 2]^(N x d x d)' },
 });
 

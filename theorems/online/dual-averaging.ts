@@ -9,16 +9,13 @@ export default theorem({
   summary:
     'With step size $\\frac{D}{G\\sqrt{T}}$, the best and the average iterate have a gap of at most $\\frac{D ' +
     'G}{\\sqrt{T}}$',
-  notes: 'The iterates x_0, ..., x_{k-1} count. In online learning the method is called follow-the-regularized-leader.',
-  source: ['nesterov2009', 'shalev2012'],
 
   assumes: ['convex', 'lipschitz(G)', 'constrained'],
   method: dualAveraging,
   parameters: { h: '(0, inf)', eta: 'h * D/(G*sqrt(T))' },
-  testRanges: { h: '[0.1, 10]' },
+  where: { B: '(D^2 + k*eta^2*G^2) / (2*k*eta)' },
   when: 'D > 0',
   symbols: { h: 'step in units of the best one' },
-  where: { B: '(D^2 + k*eta^2*G^2) / (2*k*eta)' },
   claims: {
     best: {
       claim: 'bestGap <= B when k >= 1',
@@ -49,20 +46,27 @@ export default theorem({
       tightness: { ratio: 1, on: nemirovskiFunction(16) },
     },
     regret: {
+      summary: 'whatever the gradients are',
       claim: 'linearRegret <= k*B when k >= 1',
       provenance: { conjectured: true },
-      summary: 'whatever the gradients are',
       tightness: { ratio: 1, on: nemirovskiFunction(16) },
       mutants: { 'k*B/2': 'half the bound' },
     },
   },
+
+  source: ['nesterov2009', 'shalev2012'],
+
   proofIdea:
     'The iterate minimizes all tangent planes so far plus a quadratic. That least value grows by the new plane at ' +
     'the iterate, less at most $\\eta G^2/2$. Compare it with the value at the minimizer.',
+
   without: {
     convex: {
       counterexample: on(minimaxConcavePenalty({ weights: [1], width: 5, start: [6] }), { h: 1, T: 100 }),
       reason: 'the gradient vanishes on a plateau, so the method does not move',
     },
   },
+  testRanges: { h: '[0.1, 10]' },
+
+  notes: 'The iterates x_0, ..., x_{k-1} count. In online learning the method is called follow-the-regularized-leader.',
 });

@@ -8,11 +8,6 @@ export default theorem({
   summary:
     'On the probability simplex in dimension $d$ with $\\|\\nabla \\ell\\|_\\infty \\le G$, the best constant step ' +
     'size gives an average regret of at most $G\\sqrt{2\\log(d)/T}$',
-  notes:
-    'If all losses are one convex function, the same bound holds for the gap of the average iterate. Hedge with ' +
-    'losses in [0, 1] is the case G = 1/2, because adding a constant to all losses of a round changes nothing.',
-  source: ['nemirovski1983', 'kivinen1997', 'beck2003', 'bubeck2015, Theorem 4.2'],
-  tier: 'core',
 
   assumes: ['online-losses', 'simplex(R)', 'coordinate-lipschitz-losses(G)'],
   method: exponentiatedGradient,
@@ -26,8 +21,8 @@ export default theorem({
   },
   claims: {
     general: {
-      claim: 'avgRegret <= R*(log(d)/(eta*k) + eta*G^2/2) when k >= 1',
       summary: 'for every step size',
+      claim: 'avgRegret <= R*(log(d)/(eta*k) + eta*G^2/2) when k >= 1',
       provenance: { published: 'bubeck2015, Theorem 4.2' },
       tightness: [
         { ratio: 0.98, on: oneBestExpert(100, 0.16) },
@@ -41,24 +36,32 @@ export default theorem({
       },
     },
     tuned: {
-      claim: 'avgRegret <= R*G*sqrt(2*log(d)/T) * (scale + 1/scale)/2 when k == T',
       summary: 'with a multiple of the best step size',
+      claim: 'avgRegret <= R*G*sqrt(2*log(d)/T) * (scale + 1/scale)/2 when k == T',
       provenance: { published: 'bubeck2015, Theorem 4.2' },
       tightness: { ratio: 0.45, on: oneBestExpert(50) },
       mutants: { 'R*G*sqrt(2*log(d))/T * (scale + 1/scale)/2': 'claims the rate O(1/T)' },
     },
   },
+
+  source: ['nemirovski1983', 'kivinen1997', 'beck2003', 'bubeck2015, Theorem 4.2'],
+
   proofIdea:
     'By Hoeffding’s lemma the logarithm of the sum of the weights decreases by $\\eta$ times the loss of the round, ' +
     'up to $\\eta^2G^2/2$. It begins at $\\log d$, and never falls below that of the best expert’s weight.',
 
-  testRanges: { T: '1..60', scale: '[0.01, 10]' },
   without: {
     'coordinate-lipschitz-losses': {
       counterexample: on(alternatingExperts(100, 3), { G: 0.5 }),
       reason: 'the gradients are twice the assumed bound',
     },
   },
+  testRanges: { T: '1..60', scale: '[0.01, 10]' },
+
+  notes:
+    'If all losses are one convex function, the same bound holds for the gap of the average iterate. Hedge with ' +
+    'losses in [0, 1] is the case G = 1/2, because adding a constant to all losses of a round changes nothing.',
+  tier: 'core',
 });
 
 /** The same one of six experts is best in every round. A small step size is slow to concentrate on it. */

@@ -7,26 +7,15 @@ export default theorem({
   summary:
     'For convex $G$-Lipschitz losses on a set of diameter $D$, step sizes $\\frac{D}{G\\sqrt{t}}$ give a regret of ' +
     'at most $\\frac{3}{2} G D \\sqrt{k}$ in every round $k$',
-  notes: 'The exact worst case after 1, 2, 3, 5 rounds is 1, 1.5, 1.914, 2.642 times G diam.',
-  source: 'hazan2016, Theorem 3.1',
-  tier: 'core',
 
   assumes: ['online-losses', 'bounded-set(diam)', 'lipschitz-losses(G)'],
   method: onlineGradientDescent({ eta: 'diam/(G*sqrt(k + 1))' }),
   when: 'G > 0',
   claim: 'regret <= 1.5*diam*G*sqrt(k) when k >= 1',
+
+  source: 'hazan2016, Theorem 3.1',
   provenance: { published: 'hazan2016, Theorem 3.1' },
 
-  proof: {
-    feasible: ['x'],
-    invariant: 'regret + G*sqrt(k)/(2*diam)*|x - x*|^2 <= 3/2*diam*G*sqrt(k)',
-    step: {
-      'convex-losses(x, x*)': '1',
-      'convex@h(x+, x*)': '1/eta',
-      'lipschitz-losses(x)': 'eta/2',
-      'diameter(x, x*)': 'G*(sqrt(k + 1) - sqrt(k))/(2*diam)',
-    },
-  },
   proofSketch: [
     {
       statement: 'l(x) - l(x*) <= <∇l(x), x - x*>',
@@ -48,6 +37,17 @@ export default theorem({
       reason: 'since $\\sum_{t=1}^{k} 1/\\sqrt t \\le 2\\sqrt k$',
     },
   ],
+  proof: {
+    feasible: ['x'],
+    invariant: 'regret + G*sqrt(k)/(2*diam)*|x - x*|^2 <= 3/2*diam*G*sqrt(k)',
+    step: {
+      'convex-losses(x, x*)': '1',
+      'convex@h(x+, x*)': '1/eta',
+      'lipschitz-losses(x)': 'eta/2',
+      'diameter(x, x*)': 'G*(sqrt(k + 1) - sqrt(k))/(2*diam)',
+    },
+  },
+
   tightness: { ratio: 0.66, on: on(linearOnInterval([1]), { T: 1 }) },
   mutants: {
     '0.6*diam*G*sqrt(k)': 'replaces 1.5 by 0.6, which is below the worst-case regret of the first round',
@@ -64,6 +64,9 @@ export default theorem({
       reason: 'the gradients are ten times the assumed bound',
     },
   },
+
+  notes: 'The exact worst case after 1, 2, 3, 5 rounds is 1, 1.5, 1.914, 2.642 times G diam.',
+  tier: 'core',
 });
 
 /** Linear losses on [-1, 1], started at 1. */

@@ -12,16 +12,16 @@ export default theorem({
   summary:
     'For convex $G$-Lipschitz losses on a set of diameter $D$, the regret is at most $\\frac{D^2}{2\\eta} + ' +
     '\\frac{\\eta G^2 k}{2}$',
-  notes: 'With eta = diam/(G sqrt(T)) the bound is G diam sqrt(T) after T rounds.',
-  source: ['zinkevich2003', 'hazan2016, Chapter 3'],
 
   assumes: ['online-losses', 'bounded-set(diam)', 'lipschitz-losses(G)'],
   method: onlineGradientDescent,
   parameters: { s: '(0, inf)', eta: 's*diam/(G*sqrt(T))' },
-  testRanges: { s: '[0.1, 10]' },
-  symbols: { s: 'step size in units of the best one' },
   when: 'G > 0',
+  symbols: { s: 'step size in units of the best one' },
   claim: 'regret <= diam^2/(2*eta) + eta*G^2*k/2 when k >= 1',
+
+  source: ['zinkevich2003', 'hazan2016, Chapter 3'],
+
   proof: {
     feasible: ['x'],
     invariant: '|x - x*|^2 + 2*eta*regret <= diam^2 + k*eta^2*G^2',
@@ -47,4 +47,7 @@ export default theorem({
       reason: 'the gradients are ten times the assumed bound',
     },
   },
+  testRanges: { s: '[0.1, 10]' },
+
+  notes: 'With eta = diam/(G sqrt(T)) the bound is G diam sqrt(T) after T rounds.',
 });

@@ -7,13 +7,14 @@ export default theorem({
   summary:
     'For $\\mu$-strongly convex, $G$-Lipschitz losses, step sizes $\\frac{1}{\\mu t}$ give a regret of at most ' +
     '$\\frac{G^2}{2\\mu}(1 + \\log k)$',
-  source: 'hazan2007, Theorem 1',
-  tier: 'core',
 
   assumes: ['online-losses', 'strongly-convex-losses(mu)', 'lipschitz-losses(G)'],
   method: onlineGradientDescent({ eta: '1/(mu*(k + 1))' }),
   claim: 'regret <= G^2/(2*mu)*(1 + log(k)) when k >= 1',
+
+  source: 'hazan2007, Theorem 1',
   provenance: { published: 'hazan2007, Theorem 1' },
+
   proofIdea:
     'Expand the squared distance to the fixed decision. With steps $1/(\\mu t)$ strong convexity cancels all ' +
     'distances. The squared steps leave a harmonic sum.',
@@ -32,6 +33,8 @@ export default theorem({
       reason: 'the assumed mu is 30 times the true one, so the step sizes are too small',
     },
   },
+
+  tier: 'core',
 });
 
 /** The same squared loss with the minimizer 1 in every round, started at 0. */

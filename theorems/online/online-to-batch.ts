@@ -12,15 +12,10 @@ export default theorem({
   summary:
     'For a convex function and unbiased gradients, the expected gap of the average iterate of projected SGD is at ' +
     'most its expected linear regret divided by $k$',
-  notes:
-    'The losses are the linear ones, <g_k, x>, of the sampled gradients. The first claim holds for any learner; ' +
-    'here it is stated for projected SGD with steps of any length.',
-  source: 'cesabianchi2004',
 
   assumes: ['convex', 'constrained', 'lipschitz@set', 'feasible-radius(R)', 'unbiased', 'surely-bounded-gradient(G)'],
   method: projectedSgd,
   parameters: { c: '(0, inf)', eta: 'c*R/(G*sqrt(T))' },
-  testRanges: { T: '1..20', c: '[0.1, 10]' },
   symbols: { c: 'step size in units of the best one' },
   claims: {
     regret: {
@@ -35,6 +30,7 @@ export default theorem({
       mutants: { '0.95*E[linearRegret]/k': 'claims a gap 5% below the average regret' },
     },
     rate: {
+      summary: 'so the regret of online gradient descent gives SGD the rate 1/sqrt(T)',
       claim: 'E[avgGap] <= (c + 1/c)*R*G/(2*sqrt(T)) when k == T',
       proof: {
         feasible: ['x'],
@@ -43,14 +39,22 @@ export default theorem({
         step: { 'convex(x, x*)': '2*eta', 'convex@h(x+, x*)': '2', 'surely-bounded-gradient': 'eta^2' },
         conclusion: { scale: '2*eta*k', 'jensen(mean_{j<k} x_j)': '2*eta*k' },
       },
-      summary: 'so the regret of online gradient descent gives SGD the rate 1/sqrt(T)',
       tightness: { ratio: 1, on: on(absoluteValue, { c: 1, T: 1 }) },
       mutants: {
         '(c + 1/c)*R*G/(2*T)': { counterexample: on(absoluteValue, { c: 1, T: 16 }), reason: 'claims the rate O(1/T)' },
       },
     },
   },
+
+  source: 'cesabianchi2004',
+
   proofIdea:
     'The iterate is fixed before its gradient is drawn, so by convexity its linear regret is on average at least ' +
     'its gap. By Jensen’s inequality the average point has at most the average gap.',
+
+  testRanges: { T: '1..20', c: '[0.1, 10]' },
+
+  notes:
+    'The losses are the linear ones, <g_k, x>, of the sampled gradients. The first claim holds for any learner; ' +
+    'here it is stated for projected SGD with steps of any length.',
 });

@@ -5,13 +5,10 @@ export default theorem({
   title: 'Perceptron mistake bound (Novikoff)',
   summary:
     'On any sequence of examples of norm at most $R$ that is linearly separable with margin $\\gamma$, the perceptron makes at most $R^2/\\gamma^2$ mistakes',
+
   setting:
     'Let the perceptron start at 0 and see examples of norm at most $R$ that a direction $u$ separates with the ' +
     'margin $\\gamma$.',
-  notes: 'A prediction of 0 counts as a mistake. An example may occur several times in the sequence.',
-  source: 'novikoff1962',
-  tier: 'core',
-
   parameters: { T: '1..inf', d: '1..inf', X: '(-inf, inf)^(T x d)', u: '(-inf, inf)^d' },
   where: {
     y_t: 'sign(<u, X_t>)',
@@ -33,14 +30,20 @@ export default theorem({
     gamma: '$\\gamma$ margin',
   },
   claim: 'sum_{t=1}^{T} e_t <= R^2/gamma^2',
+
+  source: 'novikoff1962',
   provenance: { published: 'novikoff1962' },
+
   proofIdea:
     'Each mistake increases the component of the weights along the separating direction by at least $\\gamma$, and ' +
     'their squared norm by at most $R^2$. So $M$ mistakes give $M\\gamma \\le R\\sqrt{M}$.',
 
-  testRanges: { T: '1..12', d: '1..4', X: '[-1, 1]^(T x d)', u: '[-1, 1]^d' },
   tightness: { ratio: 1, on: [orthogonalExamples(1), orthogonalExamples(4)] },
   mutants: { 'R/gamma': 'claims the square root of the bound' },
+  testRanges: { T: '1..12', d: '1..4', X: '[-1, 1]^(T x d)', u: '[-1, 1]^d' },
+
+  notes: 'A prediction of 0 counts as a mistake. An example may occur several times in the sequence.',
+  tier: 'core',
 });
 
 /** The perceptron errs on each of d orthogonal examples. */

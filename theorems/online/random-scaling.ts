@@ -29,10 +29,8 @@ export default theorem({
   summary:
     'If $s$ is exponential with mean 1, then $\\mathbb{E}[f(x + s v) - f(x)] = \\mathbb{E}\\langle \\nabla f(x + s ' +
     'v), v \\rangle$ for a Lipschitz function',
-  setting: 'Let a step go from $x$ to $x + sv$, where $s$ is exponentially distributed with mean 1.',
-  notes: 'So a regret bound on these inner products bounds the expected change of a nonsmooth, non-convex function.',
-  source: 'zhang2024scaling',
 
+  setting: 'Let a step go from $x$ to $x + sv$, where $s$ is exponentially distributed with mean 1.',
   assumes: ['lipschitz(G)'],
   computation: step,
   symbols: {
@@ -41,15 +39,17 @@ export default theorem({
     slope: '$\\mathbb{E}[\\langle \\nabla f(x + s v), v \\rangle]$ mean slope at the end of the step [F]',
   },
   claim: 'change = slope',
-  provenance: { published: 'zhang2024scaling' },
   scale: 'G*way',
   // The error of the quadrature.
   tolerance: 1e-5,
+
+  source: 'zhang2024scaling',
+  provenance: { published: 'zhang2024scaling' },
+
   proofIdea:
     'The change is the integral of the slope, weighted by the probability that the step gets so far. For the ' +
     'exponential distribution that probability is the density itself.',
 
-  examples: absoluteValue,
   mutants: { '1.001*slope': { counterexample: absoluteValue, reason: 'multiplies the right side by 1.001' } },
   without: {
     'exponential lengths': {
@@ -58,4 +58,7 @@ export default theorem({
       reason: 'the identity fails for uniformly distributed step lengths',
     },
   },
+  examples: absoluteValue,
+
+  notes: 'So a regret bound on these inner products bounds the expected change of a nonsmooth, non-convex function.',
 });

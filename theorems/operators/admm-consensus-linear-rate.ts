@@ -17,15 +17,10 @@ export default theorem({
   summary:
     'For smooth strongly convex components and any penalty $\\rho$, the primal-dual distance contracts by ' +
     '$\\max(\\frac{L}{L + \\rho}, \\frac{\\rho}{\\mu + \\rho})$ per round',
-  notes:
-    'The scaled multipliers v_i start at zero, and end at -∇f_i(x*)/rho. The best penalty for q is sqrt(mu L): then ' +
-    'q = 1 - 1/(1 + sqrt(kappa)). On quadratics of one curvature q is exact from the worst start, and 1/2 at best.',
-  source: ['giselsson2017', 'boyd2011, for the method'],
 
   assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer'],
   method: consensusAdmm,
   parameters: { c: '(0, inf)', rho: 'c*sqrt(mu*L)' },
-  testRanges: { T: '1..12', c: '[0.01, 100]' },
   where: { q: 'max(L/(L + rho), rho/(mu + rho))' },
   symbols: {
     rho: '$\\rho$ penalty [F/X^2]',
@@ -33,6 +28,9 @@ export default theorem({
     q: 'what a round leaves of the error',
   },
   claim: '|x - x*|^2 + mean_i |v_i + ∇f_i(x*)/rho|^2 <= q^(2*k)*(D^2 + mean_i |∇f_i(x*)|^2/rho^2)',
+
+  source: ['giselsson2017', 'boyd2011, for the method'],
+
   proofIdea:
     'The left side is the mean squared error of the points $x + v_i$. A round takes them half the way to their ' +
     'image under two reflections: at agreement, which keeps distances, and by the proximal steps. These shrink ' +
@@ -54,4 +52,9 @@ export default theorem({
       'omits the factor rho/(mu + rho), which dominates for a large penalty',
     'q^(2*k)*D^2': 'omits the initial error of the multipliers',
   },
+  testRanges: { T: '1..12', c: '[0.01, 100]' },
+
+  notes:
+    'The scaled multipliers v_i start at zero, and end at -∇f_i(x*)/rho. The best penalty for q is sqrt(mu L): then ' +
+    'q = 1 - 1/(1 + sqrt(kappa)). On quadratics of one curvature q is exact from the worst start, and 1/2 at best.',
 });

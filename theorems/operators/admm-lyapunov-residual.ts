@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'For consensus ADMM on convex functions with any penalty $\\rho$, the squared distance to a primal-dual ' +
     'solution decreases in each round by at least the squared primal and dual residuals',
-  notes:
-    'The source treats two blocks with a general linear constraint; this is its consensus form. The scaled ' +
-    'multipliers v_i start at 0 and converge to -∇f_i(x*)/rho. Smoothness only gives the penalty a unit.',
-  source: ['boyd2011, Appendix A', 'he2012'],
-  tier: 'core',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'convex@each', 'minimizer'],
   method: consensusAdmm,
@@ -35,15 +30,22 @@ export default theorem({
       mutants: { 'V+ + 2*R+ <= V': 'doubles the decrease of the Lyapunov function' },
     },
     mean: {
-      claim: 'sum_{j<=k} mean_i |x_{i,j} - x_j|^2 <= D^2 + mean_i |∇f_i(x*)|^2/rho^2',
       summary: 'the squared primal residuals are summable, so their mean is O(1/k)',
+      claim: 'sum_{j<=k} mean_i |x_{i,j} - x_j|^2 <= D^2 + mean_i |∇f_i(x*)|^2/rho^2',
       provenance: { published: 'boyd2011, Appendix A' },
       tightness: { ratio: 0.9, on: on(oppositeGradients(), { T: 2 }) },
       mutants: { 'D^2': 'omits the initial error of the multipliers' },
     },
   },
 
+  source: ['boyd2011, Appendix A', 'he2012'],
+
   testRanges: { T: '1..30', rho: '[0.01*L, 1000*L]' },
+
+  notes:
+    'The source treats two blocks with a general linear constraint; this is its consensus form. The scaled ' +
+    'multipliers v_i start at 0 and converge to -∇f_i(x*)/rho. Smoothness only gives the penalty a unit.',
+  tier: 'core',
 });
 
 /** Two almost linear functions with opposite gradients. */

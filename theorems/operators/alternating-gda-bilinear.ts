@@ -7,12 +7,8 @@ export default theorem({
   summary:
     'For $\\eta\\|B\\|_2 < 2$, the iterates conserve $\\|u\\|^2 + \\|v\\|^2 - \\eta u^\\top B v$, so they stay ' +
     'bounded and do not converge',
-  setting: 'Let two players of the game $\\min_u \\max_v \\langle u, Bv \\rangle$ take gradient steps in turn.',
-  notes:
-    'In the game min_u max_v <u, B v>, for any matrix B, u steps first, and v answers the new u. Parts in the null ' +
-    'spaces of B and its transpose never move, so the same holds for the distances from the nearest solution.',
-  source: ['gidel2019', 'bailey2020'],
 
+  setting: 'Let two players of the game $\\min_u \\max_v \\langle u, Bv \\rangle$ take gradient steps in turn.',
   parameters: {
     m: '1..inf',
     n: '1..inf',
@@ -22,16 +18,6 @@ export default theorem({
     c: '(0, 2)',
     k: '0..inf',
   },
-  testRanges: {
-    m: '1..3',
-    n: '1..3',
-    B: '[-1, 1]^(m x n)',
-    a: '[-2, 2]^m',
-    b: '[-2, 2]^n',
-    c: '[0.01, 1.9]',
-    k: '0..40',
-  },
-  when: '|B|_F > 0.1',
   where: {
     eta: 'c/|B|_2',
     u_0: 'a',
@@ -40,6 +26,7 @@ export default theorem({
     'v_{t+1}': "v_t + eta*B'*u_{t+1}",
     Q_t: "|u_t|^2 + |v_t|^2 - eta*u_t'*B*v_t",
   },
+  when: '|B|_F > 0.1',
   symbols: {
     m: 'weights of the first player',
     n: 'those of the second',
@@ -55,10 +42,10 @@ export default theorem({
   },
   claims: {
     conserved: {
-      claim: 'Q_k = Q_0',
-      provenance: { published: 'bailey2020' },
-      scale: '|a|^2 + |b|^2',
       summary: 'the players stay on an ellipsoid',
+      claim: 'Q_k = Q_0',
+      scale: '|a|^2 + |b|^2',
+      provenance: { published: 'bailey2020' },
       mutants: { '|u_k|^2 + |v_k|^2 = |a|^2 + |b|^2': 'claims that the Euclidean norm is conserved' },
       without: {
         'alternating updates': {
@@ -81,12 +68,29 @@ export default theorem({
       },
     },
     away: {
+      summary: 'and never arrive',
       claim: '|u_k|^2 + |v_k|^2 >= Q_0/(1 + c/2)',
       provenance: { conjectured: true },
-      summary: 'and never arrive',
       tightness: { ratio: 1, on: scalarGame(0.5, 0, -1) },
     },
   },
+
+  source: ['gidel2019', 'bailey2020'],
+
   proofIdea: 'A round is two shears, which keep this quadratic form, as multiplying out shows.',
+
   examples: [scalarGame(0.5, 40), scalarGame(1.9, 40)],
+  testRanges: {
+    m: '1..3',
+    n: '1..3',
+    B: '[-1, 1]^(m x n)',
+    a: '[-2, 2]^m',
+    b: '[-2, 2]^n',
+    c: '[0.01, 1.9]',
+    k: '0..40',
+  },
+
+  notes:
+    'In the game min_u max_v <u, B v>, for any matrix B, u steps first, and v answers the new u. Parts in the null ' +
+    'spaces of B and its transpose never move, so the same holds for the distances from the nearest solution.',
 });

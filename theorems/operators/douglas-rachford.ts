@@ -22,17 +22,15 @@ export default theorem({
   summary:
     'If $f$ is smooth and strongly convex, the steps contract by $\\max(\\frac{1}{1 + \\eta\\mu}, \\frac{\\eta ' +
     'L}{1 + \\eta L})$',
-  notes:
-    'The claim is about the steps x_k - x_{k-1}, so that no fixed point need be known. h is any closed convex ' +
-    'function.',
-  source: 'giselsson2017, Theorem 2',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'composite'],
   method: ['y = prox(eta*h, x)', 'x+ = x + prox(eta*f, 2*y - x) - y'],
   where: ['eta > 0'],
-  testRanges: { eta: '[0.05/L, 20/L]' },
   claim: 'moved <= max(1/(1 + eta*mu), eta*L/(1 + eta*L)) * moved_{k-1} when k >= 2',
+
+  source: 'giselsson2017, Theorem 2',
   provenance: { published: 'giselsson2017, Theorem 2' },
+
   proof: {
     assuming: ['mu < L'],
     each: ['eta*L <= 1', 'eta^2*L*mu <= 1'],
@@ -58,4 +56,9 @@ export default theorem({
       reason: 'the assumed mu is ten times the true one',
     },
   },
+  testRanges: { eta: '[0.05/L, 20/L]' },
+
+  notes:
+    'The claim is about the steps x_k - x_{k-1}, so that no fixed point need be known. h is any closed convex ' +
+    'function.',
 });

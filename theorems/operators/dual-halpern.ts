@@ -4,17 +4,15 @@ import { reflectedAbsoluteValues, rotation } from 'boundlab/scenarios';
 export default theorem({
   title: 'Dual Halpern iteration',
   summary: 'For a nonexpansive map and the horizon $T$, the last fixed-point residual is at most $\\frac{2D}{T + 1}$',
-  notes:
-    'No anchor, but the number of steps has to be planned. Halpern’s iteration has the same bound after every step, this one after ' +
-    'the last only.',
-  source: 'yoon2024',
 
   assumes: ['nonexpansive@T', 'fixed-point'],
   method: ['y+ = T(x)', 'y0 = x0', 'x+ = x + (T - k)/(T - k + 1)*(y+ - y)'],
-  testRanges: { T: '1..20' },
   symbols: { T: '$N$ steps, planned' },
   claim: 'residual <= 2*D/(T + 1) when k == T',
+
+  source: 'yoon2024',
   provenance: { published: 'yoon2024' },
+
   proofIdea:
     'Its steps are those of Halpern’s iteration, mirrored in time. The proof adds the inequalities between the last ' +
     'point and each earlier one, where Halpern’s takes those between neighbors.',
@@ -31,4 +29,9 @@ export default theorem({
       reason: 'on a rotation, the plain fixed-point iteration has a constant residual',
     },
   },
+  testRanges: { T: '1..20' },
+
+  notes:
+    'No anchor, but the number of steps has to be planned. Halpern’s iteration has the same bound after every step, this one after ' +
+    'the last only.',
 });

@@ -7,14 +7,15 @@ const scalarGame = (c: number, T: number) => on(bilinearGame({ coupling: 1, star
 export default theorem({
   title: 'Extragradient method on a bilinear game',
   summary: 'With coupling $b$ and $c = \\eta b$, each step multiplies the distance by $\\sqrt{1 - c^2 + c^4}$',
-  notes: 'The method converges for eta < 1/b. The best step size is 1/(sqrt(2) b), with the factor sqrt(3)/2.',
-  source: ['korpelevich1976', 'mokhtari2020'],
 
   assumes: ['skew(b)@A', 'zero'],
   method: extragradient,
   parameters: { c: '(0, 1.5]', eta: 'c/b' },
   symbols: { b: 'coupling of the players [F/X^2]', c: 'step size times coupling' },
   claim: 'dist = (1 - c^2 + c^4)^(k/2) * D',
+
+  source: ['korpelevich1976', 'mokhtari2020'],
+
   proof: {
     invariant: '|x - x*|^2 = (1 - c^2 + c^4)^k*D^2',
     step: {
@@ -33,6 +34,8 @@ export default theorem({
     },
     '(1 - c)^k * D when c < 1': 'claims the contraction factor 1 - c of gradient descent on a quadratic',
   },
-  examples: [scalarGame(0.5, 10), scalarGame(1 / Math.SQRT2, 20)],
   without: { 'the extrapolation step': { method: forwardStep, reason: 'plain descent-ascent diverges' } },
+  examples: [scalarGame(0.5, 10), scalarGame(1 / Math.SQRT2, 20)],
+
+  notes: 'The method converges for eta < 1/b. The best step size is 1/(sqrt(2) b), with the factor sqrt(3)/2.',
 });

@@ -8,16 +8,14 @@ export default theorem({
     'For a monotone $L$-Lipschitz operator and $\\eta < 1/L$, $\\min_{j \\le k} \\|A(x_j)\\|^2 \\le ' +
     '\\frac{D^2}{\\eta^2 (1 - \\eta^2 L^2)(k + 1)}$, and for $\\eta \\le \\frac{1}{\\sqrt{2} L}$ the last iterate ' +
     'has the same bound',
-  source: ['korpelevich1976', 'gorbunov2022, Theorem 3.3'],
-  tier: 'core',
 
   assumes: ['monotone@A', 'lipschitz-operator(L)@A', 'zero'],
   method: extragradient,
   where: ['0 < eta < 1/L'],
   claims: {
     best: {
-      claim: 'leastValueSquared <= D^2 / (eta^2*(1 - eta^2*L^2)*(k + 1))',
       summary: 'the best of the first k + 1 iterates',
+      claim: 'leastValueSquared <= D^2 / (eta^2*(1 - eta^2*L^2)*(k + 1))',
       provenance: {
         derived: 'A step lowers |x - x*|^2 by at least eta^2 (1 - eta^2 L^2) |A(x)|^2. Sum over the iterations.',
       },
@@ -38,8 +36,8 @@ export default theorem({
       mutants: { 'D^2 / (8*eta^2*(1 - eta^2*L^2)*(k + 1))': 'an eighth of the bound' },
     },
     last: {
-      claim: 'valueSquared <= D^2 / (eta^2*(1 - eta^2*L^2)*(k + 1)) when eta <= 1/(sqrt(2)*L)',
       summary: 'the last iterate',
+      claim: 'valueSquared <= D^2 / (eta^2*(1 - eta^2*L^2)*(k + 1)) when eta <= 1/(sqrt(2)*L)',
       provenance: { published: 'gorbunov2022, Theorem 3.3' },
       proof: {
         invariant: '|x - x*|^2 + eta^2*(1 - eta^2*L^2)*k*valueSquared <= D^2',
@@ -71,7 +69,8 @@ export default theorem({
     },
   },
 
-  examples: rotationWithStepSize(0.7, 30),
+  source: ['korpelevich1976', 'gorbunov2022, Theorem 3.3'],
+
   without: {
     monotone: {
       counterexample: on(linearField({ planes: [{ real: -1, imaginary: 0 }], start: [{ u: 1, v: 0 }] }), {
@@ -85,6 +84,9 @@ export default theorem({
       reason: 'the Lipschitz constant is twice the assumed L',
     },
   },
+  examples: rotationWithStepSize(0.7, 30),
+
+  tier: 'core',
 });
 
 function unitRotation() {

@@ -11,10 +11,6 @@ export default theorem({
   summary:
     'For a $\\mu$-strongly monotone, $L$-Lipschitz operator, $\\|x_k - x^*\\|^2 \\le (1 - 2\\eta\\mu + \\eta^2 ' +
     'L^2)^k D^2$',
-  notes:
-    'With eta = h mu/L^2 a step leaves at most 1 - h (2 - h)/kappa^2 of the squared distance: kappa enters squared, ' +
-    'for strong monotonicity does not forbid rotation.',
-  source: 'facchinei2003, Section 12.1',
 
   assumes: ['strongly-monotone(mu)@A', 'lipschitz-operator(L)@A', 'zero'],
   method: forwardStep,
@@ -49,6 +45,9 @@ export default theorem({
       },
     },
   },
+
+  source: 'facchinei2003, Section 12.1',
+
   without: {
     'strongly-monotone': {
       counterexample: on(rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] }), { h: 1, T: 5, mu: 0.5 }),
@@ -59,4 +58,8 @@ export default theorem({
       reason: 'the Lipschitz constant is twice the assumed L',
     },
   },
+
+  notes:
+    'With eta = h mu/L^2 a step leaves at most 1 - h (2 - h)/kappa^2 of the squared distance: kappa enters squared, ' +
+    'for strong monotonicity does not forbid rotation.',
 });

@@ -14,14 +14,15 @@ const worstCaseRotation = (horizon: number) =>
 export default theorem({
   title: 'Krasnoselskii-Mann iteration with weight 1/2',
   summary: 'For a nonexpansive map $T$, averaging $x$ and $T(x)$ gives $\\|x_k - T(x_k)\\| = O(D/\\sqrt{k})$',
-  notes: 'The same as the proximal point method of a monotone operator, whose resolvent is (I + T)/2.',
-  source: ['lieder2018, Theorem 4.9', 'gu2020'],
 
-  notation: { horizon: 'N' },
   assumes: ['nonexpansive@T', 'fixed-point'],
   method: krasnoselskiiMann({ w: '1/2' }),
+  notation: { horizon: 'N' },
   claim: 'residual <= 2*D*sqrt((k/(k + 1))^k / (k + 1)) when k >= 1',
+
+  source: ['lieder2018, Theorem 4.9', 'gu2020'],
   provenance: { published: 'lieder2018, Theorem 4.9' },
+
   // The invariant is an equality on the worst-case rotation.
   proof: {
     horizon: true,
@@ -49,4 +50,6 @@ export default theorem({
       reason: 'the map doubles distances',
     },
   },
+
+  notes: 'The same as the proximal point method of a monotone operator, whose resolvent is (I + T)/2.',
 });

@@ -6,22 +6,20 @@ const scalarGame = (c: number) => on(bilinearGame({ coupling: 1, start: [{ u: 1,
 export default theorem({
   title: 'Optimistic descent-ascent on a bilinear game',
   summary: 'With coupling $b$, the method converges linearly if and only if $\\eta b < 1/\\sqrt{3}$',
-  source: ['popov1980', 'daskalakis2018', 'mokhtari2020'],
 
   assumes: ['skew(b)@A', 'zero'],
   method: 'x+ = x - eta*(2*A(x) - A(x-))',
   parameters: { c: '(0, inf)', eta: 'c/b' },
-  testRanges: { c: '[0.02, 0.9]' },
   symbols: { b: 'coupling of the players [F/X^2]', c: 'step size times coupling' },
   claims: {
     // At c = 1/2 a double eigenvalue costs half of the digits.
     short: {
       claim: 'rate = sqrt((1 + sqrt(1 - 4*c^2))/2) when c <= 1/2',
+      tolerance: 1e-7,
       provenance: {
         derived:
           'The eigenvalues of eta A are i c and its conjugate, so the characteristic equation is z^2 - (1 - 2 i c) z - i c = 0. Its roots are (1 ± s - 2 i c)/2 with s = sqrt(1 - 4 c^2), and their squared moduli are (1 ± s)/2.',
       },
-      tolerance: 1e-7,
       mutants: {
         'sqrt(1 - c^2)': 'uses the approximation for small step sizes',
         '1 - c': 'claims the contraction factor 1 - c of gradient descent on a quadratic',
@@ -29,11 +27,11 @@ export default theorem({
     },
     long: {
       claim: 'rate = sqrt(1 + (2*c + sqrt(4*c^2 - 1))^2)/2 when c >= 1/2',
+      tolerance: 1e-7,
       provenance: {
         derived:
           'For c >= 1/2, the roots in the derivation of the claim `short` are (1 - i (2 c ± sqrt(4 c^2 - 1)))/2.',
       },
-      tolerance: 1e-7,
       mutants: { 'sqrt(1/2)': 'claims the optimal rate, attained at c = 1/2, also for larger step sizes' },
     },
     stable: {
@@ -54,8 +52,13 @@ export default theorem({
       },
     },
   },
+
+  source: ['popov1980', 'daskalakis2018', 'mokhtari2020'],
+
   proofIdea:
     'The game turns its plane by a right angle, so the error follows $z^2 - (1 - 2ic)z - ic = 0$. The rate is the ' +
     'size of its larger root.',
+
   examples: [scalarGame(0.3), scalarGame(0.57), scalarGame(0.6)],
+  testRanges: { c: '[0.02, 0.9]' },
 });

@@ -9,15 +9,15 @@ const worstCaseRotation = (n: number, eta = 1) =>
 export default theorem({
   title: 'Proximal point method for monotone operators',
   summary: 'For a maximal monotone operator, $\\|x_k - x_{k-1}\\|^2 \\le (1 - 1/k)^{k - 1} D^2/k$',
-  notes: 'For gradients of convex functions it is at most D/k. The worst operator is a rotation around the zero.',
-  source: 'gu2020',
 
   assumes: ['monotone@A', 'zero'],
   method: resolventIteration,
   parameters: { eta: '(0, inf)' },
-  testRanges: { eta: '{0.1, 0.3, 1, 3, 10}' },
   claim: 'moved <= D*sqrt((1 - 1/k)^(k - 1) / k) when k >= 2',
+
+  source: 'gu2020',
   provenance: { published: 'gu2020' },
+
   // Another potential for each T steps, which the rotation that is worst for them leaves as it is.
   proof: {
     from: 1,
@@ -45,4 +45,7 @@ export default theorem({
       reason: 'the resolvent of -I/2 doubles the distance',
     },
   },
+  testRanges: { eta: '{0.1, 0.3, 1, 3, 10}' },
+
+  notes: 'For gradients of convex functions it is at most D/k. The worst operator is a rotation around the zero.',
 });

@@ -10,14 +10,10 @@ export default theorem({
   summary:
     'With a step size that satisfies the descent lemma, the imbalance of adjacent linear layers changes by at ' +
     'most $2\\eta$ times the decrease of the loss',
+
   setting:
     'Let gradient descent train a linear network, and let each step lower the loss by at least $\\eta/2$ times the ' +
     'squared gradient.',
-  notes:
-    'The same holds for any loss of the network’s output, so without weight decay. The condition is the descent ' +
-    'lemma, which steps up to one over the curvature satisfy. Gradient flow conserves D.',
-  source: ['arora2018', 'du2018, Theorem 2.2'],
-
   parameters: {
     N: '2..inf',
     j: '1..inf',
@@ -28,17 +24,6 @@ export default theorem({
     S: '(-inf, inf)^(N x d x d)',
     eta: '(0, inf)',
     k: '1..inf',
-  },
-  testRanges: {
-    N: '2..4',
-    j: '1..3',
-    n: '1..3',
-    d: '1..2',
-    X: '[-1, 1]^(d x n)',
-    Y: '[-2, 2]^(d x n)',
-    S: '[-1, 1]^(N x d x d)',
-    eta: '[0.01, 0.5]',
-    k: '1..11',
   },
   where: {
     'H_{t,0}': 'X',
@@ -65,7 +50,6 @@ export default theorem({
     k: 'steps',
     eta: 'step size',
   },
-  scale: '1e-3',
   claims: {
     run: {
       claim: '|D_k - D_0|_F <= 2*eta*(L_0 - L_k)',
@@ -87,18 +71,38 @@ export default theorem({
       },
     },
     steps: {
+      summary: 'as a step changes it only by its square',
       claim: '|D_k - D_0|_F <= eta^2*sum_{t=0}^{k-1} (|G_{t,j}|_F^2 + |G_{t,j+1}|_F^2)',
       provenance: {
         derived:
           'Both W_{j+1}^T G_{j+1} and G_j W_j^T equal B_j H_j^T. So the terms of first order in eta cancel, and a step changes D by eta^2 (G_{j+1}^T G_{j+1} - G_j G_j^T). Use the triangle inequality and |G^T G|_F <= |G|_F^2.',
       },
-      summary: 'as a step changes it only by its square',
       tightness: { ratio: 1, on: zeroFirstLayer(0.1) },
       mutants: { 'eta^2*sum_{t=0}^{k-1} (|G_{t,j}|_F^2 + |G_{t,j+1}|_F^2)/2': 'half the bound' },
     },
   },
+  scale: '1e-3',
+
+  source: ['arora2018', 'du2018, Theorem 2.2'],
+
   proofIdea:
     'The loss sees only the product of the layers, so its gradients satisfy $W_{j+1}^T G_{j+1} = G_j W_j^T$. The ' +
     'terms of first order in a step cancel by that, and it changes $D$ by $\\eta^2(G_{j+1}^T G_{j+1} - G_j G_j^T)$. ' +
     'This is at most the squared norm of the step, which the decrease of the loss pays for.',
+
+  testRanges: {
+    N: '2..4',
+    j: '1..3',
+    n: '1..3',
+    d: '1..2',
+    X: '[-1, 1]^(d x n)',
+    Y: '[-2, 2]^(d x n)',
+    S: '[-1, 1]^(N x d x d)',
+    eta: '[0.01, 0.5]',
+    k: '1..11',
+  },
+
+  notes:
+    'The same holds for any loss of the network’s output, so without weight decay. The condition is the descent ' +
+    'lemma, which steps up to one over the curvature satisfy. Gradient flow conserves D.',
 });

@@ -7,13 +7,10 @@ export default theorem({
   summary:
     'Among all weights with the same predictions, gradient flow on a diagonal linear network minimizes the ' +
     'hyperbolic entropy, which interpolates between $\\ell_1$ and $\\ell_2$',
+
   setting:
     'Let gradient flow train $u$ and $v$ from $u = v = \\alpha$, in least squares with the weights $w = u^2 - v^2$. ' +
     'Let its gradient in $w$ be renewed after each time $\\eta$: the flow itself is the limit of small $\\eta$.',
-  notes:
-    'A step is the flow of u and v with the gradient g held fixed. The claim holds for any length and number of steps, and so for gradient flow. For a small alpha Q acts like the l1 norm, which favours sparsity; for a large one like the sum of squares.',
-  source: 'woodworth2020, Theorem 1',
-
   parameters: {
     n: '1..2',
     d: '2..3',
@@ -25,8 +22,6 @@ export default theorem({
     h: '[0.001, 0.04]',
     eta: 'h/(1 + alpha^2)',
   },
-  testRanges: { z: '[-1, 1]^d', k: '1..60' },
-  when: 'n < d',
   where: {
     w_t: 'u_t^2 - v_t^2',
     g_t: "X'*(X*w_t - y)",
@@ -38,6 +33,7 @@ export default theorem({
     'Q(x)': 'alpha^2*sum_j q(x_j/alpha^2)',
     b: 'w_k + (I - pinv(X)*X)*z',
   },
+  when: 'n < d',
   symbols: {
     X: 'inputs',
     y: 'labels',
@@ -55,8 +51,11 @@ export default theorem({
     b: 'any weights with the same predictions',
   },
   claim: 'Q(w_k) <= Q(b)',
-  provenance: { published: 'woodworth2020, Theorem 1' },
   scale: 'alpha^2',
+
+  source: 'woodworth2020, Theorem 1',
+  provenance: { published: 'woodworth2020, Theorem 1' },
+
   proofIdea:
     'Under the flow $u$ and $v$ change in proportion to themselves, with opposite signs, so each weight is ' +
     '$2\\alpha^2$ times a hyperbolic sine of its summed partial derivative. The gradient of $Q$ undoes that sine, ' +
@@ -76,4 +75,8 @@ export default theorem({
       reason: 'an initialization with u > v changes the implicit regularizer',
     },
   },
+  testRanges: { z: '[-1, 1]^d', k: '1..60' },
+
+  notes:
+    'A step is the flow of u and v with the gradient g held fixed. The claim holds for any length and number of steps, and so for gradient flow. For a small alpha Q acts like the l1 norm, which favours sparsity; for a large one like the sum of squares.',
 });

@@ -8,11 +8,8 @@ export default theorem({
   summary:
     'In linear regression on $n$ examples, input noise with covariance $C$ adds the penalty $n\\,w^\\top Cw$ in ' +
     'expectation',
-  setting: 'Let noise of mean 0 and covariance $C$ be added to the inputs of the $n$ examples of a linear model.',
-  notes:
-    'Only the mean and the covariance of the noise count. For C = s^2 I the penalty is n s^2 |w|^2, so training on noisy copies is ridge regression.',
-  source: 'bishop1995',
 
+  setting: 'Let noise of mean 0 and covariance $C$ be added to the inputs of the $n$ examples of a linear model.',
   parameters: {
     n: '1..inf',
     d: '1..inf',
@@ -21,9 +18,8 @@ export default theorem({
     w: '(-inf, inf)^d',
     A: '(-inf, inf)^(d x d)',
   },
-  testRanges: { n: '1..3', d: '1..3', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', w: '[-2, 2]^d', A: '[-2, 2]^(d x d)' },
-  when: 'n*d <= 6',
   where: { S: '~ signs^(n x d)', Z: 'S*A', C: "A'*A" },
+  when: 'n*d <= 6',
   symbols: {
     n: 'examples',
     d: 'features',
@@ -36,10 +32,14 @@ export default theorem({
     A: 'any matrix',
   },
   claim: "E[|y - (X + Z)*w|^2] = |y - X*w|^2 + n*w'*C*w",
+
+  source: 'bishop1995',
   provenance: { published: 'bishop1995' },
+
   proofIdea:
     'The noise keeps the mean prediction, and gives each the variance $\\langle w, Cw\\rangle$. That adds to its ' +
     'squared error.',
+
   mutants: {
     "|y - X*w|^2 + w'*C*w": 'omits the factor n from the penalty',
     '|y - X*w|^2 + n*sum_j C_jj*w_j^2': 'omits the off-diagonal entries of the noise covariance',
@@ -52,4 +52,8 @@ export default theorem({
     },
   },
   examples: correlatedNoise,
+  testRanges: { n: '1..3', d: '1..3', X: '[-2, 2]^(n x d)', y: '[-2, 2]^n', w: '[-2, 2]^d', A: '[-2, 2]^(d x d)' },
+
+  notes:
+    'Only the mean and the covariance of the noise count. For C = s^2 I the penalty is n s^2 |w|^2, so training on noisy copies is ridge regression.',
 });

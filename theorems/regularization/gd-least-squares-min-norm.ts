@@ -20,11 +20,6 @@ export default theorem({
   summary:
     'On least squares with $\\eta < 2/L$, gradient descent converges linearly to the solution that is nearest ' +
     'to its initial point',
-  notes:
-    'With f = 1/2 ||Xw - y||^2, mu and L are the squares of the smallest and largest nonzero singular values of X, ' +
-    'and x* = pinv(X) y + (I - pinv(X) X) x_0. From x_0 = 0 it is the interpolant of least norm. If no fit is ' +
-    'perfect, x* is the nearest of the best ones.',
-  source: ['zhang2017', 'gunasekar2018', 'folklore: Landweber iteration'],
 
   assumes: ['quadratic', 'convex', 'smooth(L)', 'pl(mu)', 'minimizer', 'nearest-minimizer'],
   method: gradientDescent,
@@ -65,13 +60,13 @@ export default theorem({
       },
     },
     never: {
+      summary: 'no step leads away from it',
       claim: 'dist <= dist_{k-1}',
       proof: {
         from: 1,
         history: 1,
         conclusion: { 'interpolation(x-, x*)': '2*eta', 'interpolation(x*, x-)': '2*eta' },
       },
-      summary: 'no step leads away from it',
       mutants: { 'dist_{k-1}/2': 'claims that every iteration halves the distance' },
     },
 
@@ -92,6 +87,9 @@ export default theorem({
       mutants: { '(1 - eta*mu)^(3*k)*Delta': 'replaces the exponent 2k by 3k' },
     },
   },
+
+  source: ['zhang2017', 'gunasekar2018', 'folklore: Landweber iteration'],
+
   without: {
     'nearest-minimizer': {
       counterexample: on(singularLeastSquares({ rows: [[1, 0]], center: [0, 0], start: [1, 1] }), { h: 0.5, T: 20 }),
@@ -110,4 +108,9 @@ export default theorem({
       reason: 'sign descent leaves the row space of X, and ends at another interpolant',
     },
   },
+
+  notes:
+    'With f = 1/2 ||Xw - y||^2, mu and L are the squares of the smallest and largest nonzero singular values of X, ' +
+    'and x* = pinv(X) y + (I - pinv(X) X) x_0. From x_0 = 0 it is the interpolant of least norm. If no fit is ' +
+    'perfect, x* is the nearest of the best ones.',
 });

@@ -27,14 +27,10 @@ export default theorem({
   title: 'Implicit gradient regularization',
   summary:
     'A gradient step follows the gradient flow of $f + \\frac{\\eta}{4}\\|\\nabla f\\|^2$ up to an error of $O(\\eta^3)$',
+
   setting:
     'Let $x_1$ be one gradient step on a loss with a Lipschitz gradient and Hessian, and $y_t$ the flow on ' +
     '$f + \\eta\\|\\nabla f\\|^2/4$ from the same start.',
-  notes:
-    'For any loss with a Lipschitz gradient and Hessian. The flow on the loss alone is off by the second power: ' +
-    'finite steps act as a penalty on steep slopes.',
-  source: 'barrett2021, Theorem 3.1',
-
   computation: step,
   symbols: {
     L: 'Lipschitz constant of the gradient [F/X^2]',
@@ -44,10 +40,13 @@ export default theorem({
     apart: '$\\|x_1 - y_\\eta\\|$ distance of the step from the flow at the time eta [X]',
   },
   claim: 'apart <= eta^3*(L^2*G/3 + M*G^2/12)*exp(5*eta*L/2)',
+
+  source: 'barrett2021, Theorem 3.1',
   provenance: {
     derived:
       'Let g and H be the gradient and the Hessian along the flow, whose velocity is -g - eta H g/2. The derivative of g is -H g - eta H^2 g/2, so |g| <= K = G exp(eta L) up to the time eta. Integrating twice, y_eta - x_1 is the integral of (eta/2 - t) H g + eta (eta - t) H^2 g/2 over [0, eta]. The second term contributes at most eta^3 L^2 K/4. In the first, subtract the value of H g at eta/2: it contributes at most eta^3/12 times the Lipschitz constant of H g in t, which is at most (M K + L^2) K (1 + eta L/2). Use 1 + eta L/2 <= exp(eta L/2).',
   },
+
   proofIdea:
     'In the time $\\eta$ the flow on $f$ moves by $-\\eta\\nabla f + \\eta^2 H\\nabla f/2$, up to third order. A ' +
     'step lacks the second term. That is $\\eta$ times the gradient of $\\eta\\|\\nabla f\\|^2/4$, so the flow with ' +
@@ -66,4 +65,8 @@ export default theorem({
     'the penalty': { variant: { weight: 0 }, reason: 'the flow on the unmodified loss has an error of order eta^2' },
     'the coefficient 1/4': { variant: { weight: 1 / 2 }, reason: 'twice the penalty leaves an error of order eta^2' },
   },
+
+  notes:
+    'For any loss with a Lipschitz gradient and Hessian. The flow on the loss alone is off by the second power: ' +
+    'finite steps act as a penalty on steep slopes.',
 });

@@ -7,12 +7,9 @@ export default theorem({
   summary:
     'With $d$ classes and label smoothing $\\epsilon$, the optimal logit of the true class exceeds the others ' +
     'by $\\log(1 + d(1 - \\epsilon)/\\epsilon)$',
-  setting: 'Let a label of the first class have the fraction $\\epsilon$ spread evenly over all $d$ classes.',
-  notes: 'With 1000 classes and eps = 0.1 the right logit ends 9.1 above the others.',
-  source: ['szegedy2016', 'muller2019'],
 
+  setting: 'Let a label of the first class have the fraction $\\epsilon$ spread evenly over all $d$ classes.',
   parameters: { d: '2..inf', z: '(-inf, inf)^d', eps: '(0, 1)' },
-  testRanges: { d: '2..8', z: '[-6, 6]^d', eps: '[0.01, 0.9]' },
   where: {
     'e_{i<=d}': 'i == 1',
     y: '(1 - eps)*e + eps/d',
@@ -31,10 +28,13 @@ export default theorem({
     b: 'the best ones',
   },
   claim: 'L(z) >= L(b) + |p(z) - y|_1^2/2',
+
+  source: ['szegedy2016', 'muller2019'],
   provenance: {
     derived:
       'As y_1/y_i = 1 + d (1 - eps)/eps for i > 1, p(b) = y. So L(z) - L(b) is the relative entropy of y with respect to p(z). Use Pinsker’s inequality.',
   },
+
   proofIdea:
     'The logits $b$ predict $y$, as they differ by the logarithm of $y_1/y_2$. Cross-entropy is the entropy of $y$, ' +
     'plus its relative entropy to $p$. Pinsker’s inequality bounds that from below.',
@@ -50,4 +50,7 @@ export default theorem({
       reason: 'doubles the constant of Pinsker’s inequality',
     },
   },
+  testRanges: { d: '2..8', z: '[-6, 6]^d', eps: '[0.01, 0.9]' },
+
+  notes: 'With 1000 classes and eps = 0.1 the right logit ends 9.1 above the others.',
 });

@@ -7,13 +7,10 @@ export default theorem({
   summary:
     'Among all linear models with the same predictions, the iterate of mirror descent is nearest to the ' +
     'initial point in Bregman divergence',
+
   setting:
     'Let mirror descent with the potential $\\psi(w) = \\|w\\|_p^p/p$ take $k$ steps on least squares. Let $v$ be ' +
     'any weights with the same predictions as $w_k$.',
-  notes:
-    'The potential is |w|_p^p/p. It holds after any number of steps, so a run from 0 that converges finds the fit of least p-norm.',
-  source: 'gunasekar2018, Theorem 1',
-
   parameters: {
     n: '1..inf',
     d: '2..inf',
@@ -25,8 +22,6 @@ export default theorem({
     eta: '[0.01, 0.3]',
     p: '[1.5, 4]',
   },
-  testRanges: { n: '1..3', d: '2..4', u: '[-2, 2]^d', k: '1..8' },
-  when: 'n < d',
   where: {
     z_0: 's',
     'z_{t+1}': "z_t - eta*X'*(X*w_t - y)/n",
@@ -34,6 +29,7 @@ export default theorem({
     'D(x)': '(|x|_p^p - |w_0|_p^p)/p - <s, x - w_0>',
     v: 'w_k + (I - pinv(X)*X)*u',
   },
+  when: 'n < d',
   symbols: {
     X: 'inputs',
     y: 'labels',
@@ -48,7 +44,10 @@ export default theorem({
     v: 'any weights with the same predictions',
   },
   claim: 'D(w_k) <= D(v)',
+
+  source: 'gunasekar2018, Theorem 1',
   provenance: { published: 'gunasekar2018, Theorem 1' },
+
   proofIdea:
     'A step adds a multiple of the gradient to $\\nabla\\psi(w)$, and every gradient is a combination of the ' +
     'examples. So $\\nabla\\psi(w_k) - s$ is at a right angle to $v - w_k$. That is the gradient of the convex ' +
@@ -61,4 +60,8 @@ export default theorem({
       reason: 'claims the implicit bias of gradient descent, toward the smallest Euclidean norm',
     },
   },
+  testRanges: { n: '1..3', d: '2..4', u: '[-2, 2]^d', k: '1..8' },
+
+  notes:
+    'The potential is |w|_p^p/p. It holds after any number of steps, so a run from 0 that converges finds the fit of least p-norm.',
 });

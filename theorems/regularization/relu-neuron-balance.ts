@@ -6,13 +6,10 @@ export default theorem({
   title: 'Balancedness of a ReLU neuron',
   summary:
     'A gradient step changes the difference of the squared input and output norms of a ReLU unit only by $O(\\eta^2)$',
+
   setting:
     'Let a ReLU, leaky ReLU or linear unit of any network have the weights $w$ in and $a$ out, and let both take a ' +
     'gradient step, with the gradients $g$ and $h$.',
-  notes:
-    'It holds for any unit of a network of any depth, whatever follows it. Gradient flow keeps |w|^2 - |a|^2 as it is.',
-  source: 'du2018, Theorem 2.1',
-
   parameters: {
     n: '1..inf',
     d: '1..inf',
@@ -24,18 +21,6 @@ export default theorem({
     a: '(-inf, inf)^m',
     s: '[0, 1]',
     eta: '(0, inf)',
-  },
-  testRanges: {
-    n: '1..4',
-    d: '1..4',
-    m: '1..3',
-    X: '[-2, 2]^(n x d)',
-    C: '[-2, 2]^(n x m)',
-    Y: '[-2, 2]^(n x m)',
-    w: '[-2, 2]^d',
-    a: '[-2, 2]^m',
-    s: '{0, 0.1, 1}',
-    eta: '[0.01, 1]',
   },
   where: {
     'phi(z)': 'max(z, s*z)',
@@ -57,16 +42,19 @@ export default theorem({
     eta: 'step size',
   },
   claim: '|w - eta*g|^2 - |a - eta*h|^2 = |w|^2 - |a|^2 + eta^2*(|g|^2 - |h|^2)',
+  scale: '1',
+
+  source: 'du2018, Theorem 2.1',
   provenance: {
     derived:
       'As phi is positively homogeneous, L(c w, a/c) is the same for all c > 0. Its derivative at c = 1 gives <w, g> = <a, h>. Expand both squares.',
   },
-  scale: '1',
+
   proofIdea:
     'Scaling the weights into the unit up, and those out of it down, changes nothing: so ' +
     '$\\langle w, g\\rangle = \\langle a, h\\rangle$. The terms of first order in the step cancel by that, and the ' +
     'squares are left.',
-  examples: singleExample,
+
   mutants: {
     '|w|^2 - |a|^2 + eta*(|g|^2 - |h|^2)': 'claims a drift of order eta instead of eta^2',
     '|w|^2 - |a|^2': 'omits the drift, which vanishes only for the gradient flow',
@@ -78,4 +66,20 @@ export default theorem({
       reason: 'tanh is not positively homogeneous, so the drift has a term of order eta',
     },
   },
+  examples: singleExample,
+  testRanges: {
+    n: '1..4',
+    d: '1..4',
+    m: '1..3',
+    X: '[-2, 2]^(n x d)',
+    C: '[-2, 2]^(n x m)',
+    Y: '[-2, 2]^(n x m)',
+    w: '[-2, 2]^d',
+    a: '[-2, 2]^m',
+    s: '{0, 0.1, 1}',
+    eta: '[0.01, 1]',
+  },
+
+  notes:
+    'It holds for any unit of a network of any depth, whatever follows it. Gradient flow keeps |w|^2 - |a|^2 as it is.',
 });

@@ -5,14 +5,10 @@ export default theorem({
   summary:
     'With coordinate-wise step sizes that are not all equal, no $\\ell_2$ penalty reproduces the step of ' +
     'decoupled weight decay',
+
   setting:
     'Let a step divide the gradient $g$ by scales $s_i$, as Adam does. It leads from $w$ to $u$ with weight decay ' +
     '$\\lambda$, and to $v$ with an L2 term of any strength $c$ in the loss.',
-  notes:
-    'The angle is 0 only if all weights that are not 0 have the same scale, as in plain SGD. Adam’s scales are the sizes of the ' +
-    'gradients: an L2 term shrinks weights with large gradients less. The scales are taken as given, as in the source.',
-  source: 'loshchilov2019, Propositions 1 to 3',
-
   parameters: {
     d: '1..inf',
     w: '(-inf, inf)^d',
@@ -22,21 +18,12 @@ export default theorem({
     lambda: '(0, inf)',
     c: '(0, inf)',
   },
-  testRanges: {
-    d: '1..5',
-    w: '[-3, 3]^d',
-    g: '[-3, 3]^d',
-    s: '[0.1, 10]^d',
-    eta: '[0.01, 1]',
-    lambda: '[0.01, 1]',
-    c: '[0.001, 10]',
-  },
-  when: '|w| > 0.1',
   where: {
     u: '(1 - eta*lambda)*w - eta*g/s',
     v: 'w - eta*(g + c*w)/s',
     cosine: '<w, w/s>/(|w|*|w/s|)',
   },
+  when: '|w| > 0.1',
   symbols: {
     d: 'number of weights',
     w: 'weights',
@@ -60,14 +47,31 @@ export default theorem({
       },
     },
     weighted: {
-      claim: 'u = w - eta*(g + lambda*s*w)/s',
-      provenance: { published: 'loshchilov2019, Propositions 1 to 3' },
       summary: 'decay is the penalty that weighs each square by its scale',
+      claim: 'u = w - eta*(g + lambda*s*w)/s',
       scale: '1',
+      provenance: { published: 'loshchilov2019, Propositions 1 to 3' },
       mutants: { 'u = w - eta*(g + lambda*w)/s': 'uses the plain L2 penalty, without the weights s' },
     },
   },
+
+  source: 'loshchilov2019, Propositions 1 to 3',
+
   proofIdea:
     'Decay takes $\\eta\\lambda w$ from the weights. The L2 term is divided by the scales like any gradient, and ' +
     'takes $\\eta c\\,w/s$. No multiple of one vector is nearer to another than the sine of their angle allows.',
+
+  testRanges: {
+    d: '1..5',
+    w: '[-3, 3]^d',
+    g: '[-3, 3]^d',
+    s: '[0.1, 10]^d',
+    eta: '[0.01, 1]',
+    lambda: '[0.01, 1]',
+    c: '[0.001, 10]',
+  },
+
+  notes:
+    'The angle is 0 only if all weights that are not 0 have the same scale, as in plain SGD. Adam’s scales are the sizes of the ' +
+    'gradients: an L2 term shrinks weights with large gradients less. The scales are taken as given, as in the source.',
 });

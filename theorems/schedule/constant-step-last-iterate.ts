@@ -9,16 +9,11 @@ export default theorem({
   summary:
     'On convex Lipschitz functions, the best constant step size has a worst-case last-iterate gap of $\\Theta(D G ' +
     '\\sqrt{\\log T/T})$',
-  notes:
-    'On Lipschitz losses, both at their best, a constant rate costs 41 percent more than linear decay over 100 ' +
-    'steps, and 61 percent more over 1000.',
-  source: 'zamani2023',
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
-  parameters: { T: '1..inf', c: '(0, inf)', eta: `c*D/G*${optimalStepSize}` },
-  testRanges: { T: '1..40', c: '[0.2, 5]' },
-  symbols: { c: 'rate over its best value' },
   method: gradientDescent,
+  parameters: { T: '1..inf', c: '(0, inf)', eta: `c*D/G*${optimalStepSize}` },
+  symbols: { c: 'rate over its best value' },
   claims: {
     anyRate: {
       claim: 'gap <= D*G*sqrt((1 + log(T)/4)/(T + 1)) * (c + 1/c)/2 when k == T',
@@ -37,18 +32,27 @@ export default theorem({
       },
     },
     noBetter: {
+      summary: 'the logarithm is there for every constant rate',
       claim: 'min[c] sup[gap] >= 0.94*D*G*sqrt((1 + log(T)/4)/(T + 1))',
       provenance: { conjectured: 'the 0.94; as T grows the best factor tends to 1' },
-      summary: 'the logarithm is there for every constant rate',
       mutants: { '0.96*D*G*sqrt((1 + log(T)/4)/(T + 1))': 'raises the constant of the lower bound from 0.94 to 0.96' },
     },
     order: {
+      summary: 'the order of the last iterate',
       claim: 'gap = O(D*G*sqrt(log(T)/T)*(c + 1/c))',
       provenance: { derived: 'The claim `anyRate` gives the constant.' },
-      summary: 'the order of the last iterate',
     },
   },
+
+  source: 'zamani2023',
+
   proofIdea:
     'At the best rate the exact worst case is $DG\\sqrt{1 - 2T/M_T}$, with $M_1 = 4$ and ' +
     '$M_{k+1} = M_k + 2 + 1/M_k$. The last terms add up to half a logarithm at most.',
+
+  testRanges: { T: '1..40', c: '[0.2, 5]' },
+
+  notes:
+    'On Lipschitz losses, both at their best, a constant rate costs 41 percent more than linear decay over 100 ' +
+    'steps, and 61 percent more over 1000.',
 });

@@ -9,11 +9,6 @@ export default theorem({
   summary:
     'On convex Lipschitz functions with $4 \\le T \\le 20$, tuned cosine decay has a worst-case gap between 1.03 ' +
     'and 1.036 times $D G/\\sqrt{T + 1}$',
-  notes:
-    'Linear decay guarantees D G/sqrt(T + 1), which no method beats. M_0 and A_0 are those of ' +
-    'schedule/any-schedule-last-iterate-exact. The two constants are for 4 to 20 steps; in long runs the factor ' +
-    'tends to 1.030.',
-  source: 'zamani2023',
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: gradientDescent({ eta: cosineDecay('c*D/(G*sqrt(T + 1))') }),
@@ -30,12 +25,12 @@ export default theorem({
   },
   claims: {
     anyPeak: {
+      summary: 'a peak off by a factor 2 costs a quarter more',
       claim: 'gap <= D*G*(1/(c*M0) + c*(M0 - 2*A0))/2 when k == T',
       provenance: {
         derived:
           'Let D = G = 1. The upper bound of docs/explanation/derivations.md#any-schedule is (1/R + R)/2 - A for every R >= M. Both M and A are proportional to the step sizes, so here they are c M0 and c A0. Take R = c M0.',
       },
-      summary: 'a peak off by a factor 2 costs a quarter more',
       tightness: { ratio: 1, on: ({ c, T }) => worstCase(Math.max(c, 0.75), T) },
       mutants: {
         'D*G/sqrt(T + 1) * (c/0.96 + 0.96/c)/2':
@@ -53,7 +48,15 @@ export default theorem({
       mutants: { '1.05*D*G/sqrt(T + 1)': 'raises the constant of the lower bound from 1.03 to 1.05' },
     },
   },
+
+  source: 'zamani2023',
+
   proofIdea:
     'This is the exact formula for any schedule, with the steps of the cosine put in. Its proof compares each ' +
     'iterate with a mean of the minimizer and the earlier iterates, so that all losses but the last cancel.',
+
+  notes:
+    'Linear decay guarantees D G/sqrt(T + 1), which no method beats. M_0 and A_0 are those of ' +
+    'schedule/any-schedule-last-iterate-exact. The two constants are for 4 to 20 steps; in long runs the factor ' +
+    'tends to 1.030.',
 });

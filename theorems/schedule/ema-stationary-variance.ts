@@ -8,19 +8,17 @@ export default theorem({
   summary:
     'On a quadratic with curvature $h$, an average with $1 - \\beta \\ge 10\\eta h$ keeps at least 90 percent of ' +
     'the stationary variance of SGD',
-  notes: 'The gradient noise has variance 1. So short an average combines iterates that are almost equal.',
 
   assumes: ['isotropic(h)'],
   method: ['x+ = x - eta*∇f(x)', 'y+ = beta*y + (1 - beta)*x+', 'y0 = x0'],
   parameters: { q: '(0, 2)', beta: '[0, 1)', eta: 'q/h' },
-  testRanges: { beta: '[0, 0.99]' },
+  where: { a: '(1 - q)' },
   symbols: {
     q: 'step size times curvature',
     beta: '$\\beta$ share of the past in the average [1]',
     y: 'moving average of the weights',
     a: 'what a step leaves of the weight',
   },
-  where: { a: '(1 - q)' },
   claims: {
     average: {
       claim: 'Var[y] = eta/(h*(2 - q)) * (1 - beta)/(1 + beta) * (1 + beta*a)/(1 - beta*a)',
@@ -40,12 +38,12 @@ export default theorem({
       },
     },
     short: {
+      summary: 'a short average keeps nine tenths of the noise',
       claim: 'Var[y] >= 0.9*Var[x] when 1 - beta >= 10*q',
       provenance: {
         derived:
           'By the claim `average`, Var[y]/Var[x] = (1 - u)/(1 + v) >= 1 - u - v, with u = beta q/(1 + beta) and v = beta q/(1 - beta). And u + v = 2 beta q/(1 - beta^2) <= q/(1 - beta) <= 0.1.',
       },
-      summary: 'a short average keeps nine tenths of the noise',
       mutants: {
         'Var[y] >= 0.9*Var[x] when 1 - beta >= q': {
           counterexample: scalarQuadratic(0.85),
@@ -54,8 +52,13 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'Points $j$ steps apart have the correlation $(1 - \\eta h)^j$. The variance of their moving average is the ' +
     'double geometric sum.',
+
   examples: scalarQuadratic(0.99),
+  testRanges: { beta: '[0, 0.99]' },
+
+  notes: 'The gradient noise has variance 1. So short an average combines iterates that are almost equal.',
 });

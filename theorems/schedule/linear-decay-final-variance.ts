@@ -14,18 +14,15 @@ export default theorem({
   summary:
     'With the peak step size $c/h$, the final mean squared distance is at most $e^{-cT} D^2 + ' +
     '\\frac{\\sigma^2}{h^2}\\sqrt{c/T}$',
-  notes: 'A constant rate c/h leaves c sigma^2/(h^2 (2 - c)), however long it runs.',
 
   assumes: ['isotropic(h)', 'minimizer', 'additive-noise(sigma2)'],
+  method: stochasticGradientDescent({ eta: linearDecay('c/h') }),
   parameters: { c: '[0.2, 1]' },
-  testRanges: { T: '1..120' },
+  where: { a: 'c/(T + 1)' },
   symbols: {
     c: 'peak of the step size times curvature',
     a: 'by how much that falls in a step',
   },
-  where: { a: 'c/(T + 1)' },
-  method: stochasticGradientDescent({ eta: linearDecay('c/h') }),
-
   claims: {
     order: {
       claim: 'E[distSquared] <= exp(-c*T)*D^2 + sigma2/h^2*sqrt(c/T) when k == T',
@@ -36,21 +33,21 @@ export default theorem({
       mutants: { 'exp(-c*T)*D^2 + sigma2/(h^2*T)': 'claims the noise term of order 1/T of the sample mean' },
     },
     above: {
+      summary: 'in long runs the constant is sqrt(pi)/4',
       claim: 'E[distSquared] <= exp(-c*T)*D^2 + sigma2/h^2*(exp(a/4)*sqrt(pi*a)/4 + a/2) when k == T',
       provenance: {
         derived:
           'The j-th step size from the end is a j/h. Let P_j be the product of (1 - a i)^2 over i < j, which is at most exp(-a j (j - 1)). By sgd/any-schedule-quadratic-exact, the left side is P_{T+1} D^2 plus sigma2/h^2 times the sum of (a j)^2 P_j = w_j (P_j - P_{j+1}), with w_j = a j/(2 - a j). By parts, this is at most the sum of (w_j - w_{j-1}) P_j. Its first two terms add up to a, and each later one is at most a P_{j-1}/2. That gives at most a (1 + sum_j P_j)/2. Finally P_j <= exp(a/4 - a (j - 1/2)^2), and by Poisson summation exp(-a (j - 1/2)^2) adds up to at most sqrt(pi/a)/2.',
       },
-      summary: 'in long runs the constant is sqrt(pi)/4',
       tightness: { ratio: 0.96, on: noisyQuadratic(0.2, 120) },
       mutants: {
         'exp(-c*T)*D^2 + sigma2/h^2*sqrt(pi*a)/4': 'uses the asymptotic noise term for every horizon',
       },
     },
     below: {
+      summary: 'and long runs leave no less',
       claim: 'E[distSquared] >= sigma2/h^2*sqrt(pi*a)/4 when k == T and c*T >= 20',
       provenance: { conjectured: true },
-      summary: 'and long runs leave no less',
       tightness: { ratio: 0.98, on: noisyQuadratic(0.2, 120) },
       mutants: {
         'c*sigma2/(h^2*(2 - c))': 'uses the noise floor of a constant step size',
@@ -61,7 +58,12 @@ export default theorem({
       },
     },
   },
+
   proofIdea:
     'The noise of a step $j$ iterations before the end has a size in proportion to $j$, and the later steps damp it ' +
     'like $e^{-aj^2/2}$. The sum of the squares is nearly a normal integral.',
+
+  testRanges: { T: '1..120' },
+
+  notes: 'A constant rate c/h leaves c sigma^2/(h^2 (2 - c)), however long it runs.',
 });

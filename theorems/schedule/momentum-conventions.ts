@@ -8,14 +8,9 @@ export default theorem({
   summary:
     'The updates $v_t = \\beta v_{t-1} + g_t$ with step $\\eta_t v_t$, and $u_t = \\beta u_{t-1} - \\eta_t g_t$, ' +
     'agree for a constant learning rate and differ when it changes',
-  setting: 'Let both forms of momentum be given the same gradients $g_t$, and any rates $\\eta_t$.',
-  notes:
-    'PyTorch applies the current learning rate to a sum of gradients. The textbook form sums past steps, which ' +
-    'keep their old learning rates.',
-  source: 'sutskever2013',
 
+  setting: 'Let both forms of momentum be given the same gradients $g_t$, and any rates $\\eta_t$.',
   parameters: { T: '2..inf', d: '1..inf', g: '(-inf, inf)^(T x d)', eta: '(0, inf)^T', beta: '[0, 1)' },
-  testRanges: { T: '2..20', d: '1..3', g: '[-1, 1]^(T x d)', eta: '[0.001, 1]^T', beta: '[0, 0.95]' },
   where: {
     v_0: '0_d',
     v_t: 'beta*v_{t-1} + g_t',
@@ -35,29 +30,38 @@ export default theorem({
     y: 'points of the textbook',
     u: 'its steps',
   },
-  scale: '1',
-  falseClaims: { '|x_T - y_T| <= 0.001': 'folklore: the two are the same method' },
   claims: {
     apart: {
+      summary: 'on the same gradients they differ by the changes of the rate: at a constant rate they are one method',
       claim: 'x_T - y_T = sum_{t<=T} sum_{s<=t} beta^(t - s)*(eta_s - eta_t)*g_s',
       provenance: {
         derived:
           'Unrolled, v_t is the sum of beta^(t - s) g_s over s <= t, and u_t is the sum of -beta^(t - s) eta_s g_s. Sum -eta_t v_t - u_t over t.',
       },
-      summary: 'on the same gradients they differ by the changes of the rate: at a constant rate they are one method',
       mutants: { 'sum_{t<=T} sum_{s<=t} (eta_s - eta_t)*g_s': 'omits the discount factor beta^(t - s)' },
     },
     general: {
+      summary: 'PyTorch’s is the textbook’s with a momentum that follows the rate',
       claim: 'x_T - x_{T-1} = beta*eta_T/eta_{T-1}*(x_{T-1} - x_{T-2}) - eta_T*g_T',
       provenance: {
         derived: 'Substitute v_{T-1} = -(x_{T-1} - x_{T-2})/eta_{T-1} in x_T - x_{T-1} = -eta_T (beta v_{T-1} + g_T).',
       },
-      summary: 'PyTorch’s is the textbook’s with a momentum that follows the rate',
       mutants: { 'beta*(x_{T-1} - x_{T-2}) - eta_T*g_T': 'omits the ratio of the step sizes from the momentum' },
     },
   },
+  scale: '1',
+
+  source: 'sutskever2013',
+
   proofIdea:
     'One form multiplies all old gradients by the rate of today, the other each by the rate of its own day. They ' +
     'agree only while the rate stays the same.',
+
+  falseClaims: { '|x_T - y_T| <= 0.001': 'folklore: the two are the same method' },
   examples: [stepSizeDrop, on(stepSizeDrop, { eta: [0.5, 0.5, 0.5] })],
+  testRanges: { T: '2..20', d: '1..3', g: '[-1, 1]^(T x d)', eta: '[0.001, 1]^T', beta: '[0, 0.95]' },
+
+  notes:
+    'PyTorch applies the current learning rate to a sum of gradients. The textbook form sums past steps, which ' +
+    'keep their old learning rates.',
 });

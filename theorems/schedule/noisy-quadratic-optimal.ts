@@ -7,16 +7,11 @@ export default theorem({
   summary:
     'With curvature $h$, the step sizes $1/(h t + \\sigma^2/(h D^2))$ minimize the final mean squared distance, ' +
     'which is then $D^2/(1 + T h^2 D^2/\\sigma^2)$',
+
   setting:
     'Let SGD run on $h\\|x\\|^2/2$ with unbiased noise of variance $\\sigma^2$, and any step sizes that are fixed ' +
     'in advance.',
-  notes:
-    'With one curvature, the greedy choice of each step size is optimal. With several curvatures it decays far too ' +
-    'early.',
-  source: ['schaul2013', 'wu2018'],
-
   parameters: { T: '1..inf', eta: '[0, inf)^T', h: '(0, inf)', D: '(0, inf)', sigma: '(0, inf)' },
-  testRanges: { T: '1..7', eta: '[0, 1]^T', h: '[0.1, 2]', D: '[0.1, 10]', sigma: '[0.1, 10]' },
   where: {
     xi_t: '~ signs',
     x_0: 'D',
@@ -50,12 +45,12 @@ export default theorem({
       },
     },
     best: {
+      summary: 'the steps 1/(h t + sigma^2/(h D^2)) attain it',
       claim: 'E[y_T^2] = D^2/(1 + T*h^2*D^2/sigma^2)',
       provenance: {
         derived:
           'If 1/V = 1/D^2 + (t - 1) h^2/sigma^2 before step t, then the step size of y is the minimizer in the derivation of the claim `others`. So the step adds exactly h^2/sigma^2 to 1/V.',
       },
-      summary: 'the steps 1/(h t + sigma^2/(h D^2)) attain it',
       mutants: {
         'D^2/(1 + T*h*D^2/sigma^2)': {
           counterexample: on(optimalSchedule, { h: 2 }),
@@ -64,7 +59,16 @@ export default theorem({
       },
     },
   },
+
+  source: ['schaul2013', 'wu2018'],
+
   proofIdea:
     'A step turns the mean squared error $V$ into $(1 - \\eta h)^2 V + \\eta^2\\sigma^2$. That grows with $V$, so ' +
     'the best step for now is the best for later. It adds $h^2/\\sigma^2$ to $1/V$.',
+
+  testRanges: { T: '1..7', eta: '[0, 1]^T', h: '[0.1, 2]', D: '[0.1, 10]', sigma: '[0.1, 10]' },
+
+  notes:
+    'With one curvature, the greedy choice of each step size is optimal. With several curvatures it decays far too ' +
+    'early.',
 });

@@ -8,8 +8,6 @@ export default theorem({
   summary:
     'Gradient steps evaluated at a moving average with the weight $c$ equal the heavy-ball method with momentum $1 ' +
     '- c$ and step size $c\\eta$',
-  notes: 'The average x is the heavy ball with momentum 1 - c and step c eta. On any function, also with noise.',
-  source: ['sebbouh2021', 'folklore: both are a recursion of order two with the same coefficients'],
 
   assumes: ['smooth(L)', 'minimizer'],
   method: [
@@ -20,7 +18,6 @@ export default theorem({
     'y0 = x0',
   ],
   parameters: { c: '(0, 1]', q: '(0, 1]', eta: 'q/L' },
-  testRanges: { T: '30', c: '[0.05, 1]' },
   symbols: {
     x: 'average of the points z',
     z: 'points that gradient steps lead to',
@@ -29,13 +26,15 @@ export default theorem({
     eta: 'step size of the points',
   },
   claim: '|x - y| = 0',
+  scale: 'D',
+
+  source: ['sebbouh2021', 'folklore: both are a recursion of order two with the same coefficients'],
+
   proofIdea:
     'The averaging step gives $z_k = x_k + \\frac{1 - c}{c}(x_k - x_{k-1})$. Insert this into the gradient step of ' +
     '$z$. The result is the recursion of the heavy ball.',
   proof: { state: ['y = x', 'z = x + (1 - c)/c*(y - y-)'] },
-  scale: 'D',
 
-  examples: scalarQuadratic,
   mutants: { '|z - y| = 0': 'compares the heavy-ball iterate with z instead of the average x' },
   without: {
     'a constant c': {
@@ -59,4 +58,8 @@ export default theorem({
       reason: 'the heavy-ball step size eta instead of c eta gives other iterates',
     },
   },
+  examples: scalarQuadratic,
+  testRanges: { T: '30', c: '[0.05, 1]' },
+
+  notes: 'The average x is the heavy ball with momentum 1 - c and step c eta. On any function, also with noise.',
 });

@@ -9,15 +9,16 @@ export default theorem({
   summary:
     'For every $\\beta$, the step size $\\frac{D}{G\\sqrt{T + 1}}$ gives a gap of at most $\\frac{D G}{\\sqrt{T + ' +
     '1}}$, as for linear decay',
-  notes: 'For every beta, and a wrong rate costs the same. The function that attains it is that of linear decay.',
-  source: 'defazio2024',
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: scheduleFree,
   parameters: { c: '(0, inf)', beta: '[0, 1]', eta: 'c*D/(G*sqrt(T + 1))' },
-  testRanges: { T: '1..30', c: '[0.1, 10]' },
   symbols: { c: 'rate over its best value' },
   claim: 'gap <= D*G/sqrt(T + 1) * (c + 1/c)/2 when k == T',
+
+  source: 'defazio2024',
+  provenance: { published: 'defazio2024' },
+
   proofIdea:
     'By convexity, the gap of the average is at most the mean regret of the points $z$, wherever between the two ' +
     'the gradients are taken. That regret is the one of plain subgradient steps.',
@@ -45,7 +46,6 @@ export default theorem({
       },
     ],
   },
-  provenance: { published: 'defazio2024' },
 
   // Steps too short to reach the minimizer do better than the bound.
   tightness: { ratio: 1, on: ({ c, T }) => worstCase(Math.max(c, 0.75), T) },
@@ -63,4 +63,7 @@ export default theorem({
       reason: 'the heavy-ball method with linear decay is too slow in a short run',
     },
   },
+  testRanges: { T: '1..30', c: '[0.1, 10]' },
+
+  notes: 'For every beta, and a wrong rate costs the same. The function that attains it is that of linear decay.',
 });

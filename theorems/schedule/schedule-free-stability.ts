@@ -10,15 +10,10 @@ export default theorem({
   summary:
     'On a convex quadratic, the method converges for $\\eta < \\frac{2}{(1 - \\beta) L}$, possibly after a large ' +
     'transient',
-  notes:
-    'For beta = 0.9 that is ten times the limit of gradient descent. The bound on the sum of the gaps grows fast towards ' +
-    'it, and so does the run: at eta L = 19 its distance first grows by a factor of 400 million. Gradients are exact.',
-  source: 'defazio2024, for the method',
 
   assumes: ['quadratic', 'convex', 'smooth(L)', 'minimizer'],
   method: scheduleFree,
   parameters: { beta: '[0, 1)', a: '(0, inf)', eta: 'a/((1 - beta)*L)' },
-  testRanges: { T: '1..30', beta: '[0, 0.95]', a: '[0.01, 3]' },
   symbols: {
     beta: '$\\beta$ share of the average in the point where gradients are taken',
     a: 'step size times (1 - beta) L',
@@ -36,16 +31,25 @@ export default theorem({
       },
     },
     unstable: {
+      summary: 'beyond the limit the run diverges',
+      assumes: ['isotropic(h)'],
       claim: 'dist >= abs(1 - (1 - a)^(k + 1))/(a*(k + 1))*D when a > 2 and h == L',
       provenance: { derived: 'docs/explanation/derivations.md#schedule-free-on-a-quadratic' },
-      assumes: ['isotropic(h)'],
-      summary: 'beyond the limit the run diverges',
       tightness: { ratio: 1, on: scalarQuadratic(3, 0, 5) },
       mutants: { '(a - 1)^k*D': 'claims the growth factor a - 1 of gradient descent, without the division by k + 1' },
     },
   },
+
+  source: 'defazio2024, for the method',
+
   proofIdea:
     'Along an eigenvector the errors are the coefficients of a power series, which the method makes the solution of ' +
     'a differential equation: a power of $(1 - t)/(1 - (1 - a)t)$. For $a < 2$ that is bounded on the unit circle, ' +
     'and Parseval’s identity bounds the sum of their squares. Beyond, its singularity lies inside the circle.',
+
+  testRanges: { T: '1..30', beta: '[0, 0.95]', a: '[0.01, 3]' },
+
+  notes:
+    'For beta = 0.9 that is ten times the limit of gradient descent. The bound on the sum of the gaps grows fast towards ' +
+    'it, and so does the run: at eta L = 19 its distance first grows by a factor of 400 million. Gradients are exact.',
 });

@@ -12,24 +12,22 @@ const totalStepSize = (at: Parameters<typeof stepSizes>[0]) =>
 export default theorem({
   title: 'Gradient descent, smooth convex: any schedule',
   summary: 'For any step sizes $h_j/L$ with $h_j \\le 1$, $f(x_k) - f^* \\le \\frac{L D^2}{2 + 4\\sum_j h_j}$',
-  notes:
-    'While no step exceeds 1/L, their order does not matter: at the same peak, linear and cosine decay nearly double ' +
-    'the worst gap of a constant rate. Where gradients are noisy or jump, decay helps.',
-  source: 'drori2014',
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
+  method: gradientDescent({ eta: 'h/L' }),
   parameters: { c: '(0, 1]', p: '[0, inf)', b: '[0, 1]' },
-  testRanges: { p: '[0, 3]' },
+  where: { h: 'c*(1 - k/T)^p*(1 + b*cos(2*k))/(1 + b)', H: 'H0 = 0, H+ = H + h' },
   symbols: {
     c: 'largest step times L',
     p: 'power of the decay',
     b: 'amplitude of the oscillation',
     H: 'sum of the steps, times L',
   },
-  where: { h: 'c*(1 - k/T)^p*(1 + b*cos(2*k))/(1 + b)', H: 'H0 = 0, H+ = H + h' },
-  method: gradientDescent({ eta: 'h/L' }),
   claim: 'gap <= L*D^2/(2*(1 + 2*H))',
+
+  source: 'drori2014',
   provenance: { derived: 'docs/explanation/derivations.md#any-schedule-smooth' },
+
   proofIdea:
     'Add the interpolation inequalities between neighbors and towards the minimizer, with weights made of the sums ' +
     'of the steps. All losses but the last cancel. The remaining terms are squared differences of gradients, with ' +
@@ -46,4 +44,9 @@ export default theorem({
       reason: 'steps above 1/L overshoot',
     },
   },
+  testRanges: { p: '[0, 3]' },
+
+  notes:
+    'While no step exceeds 1/L, their order does not matter: at the same peak, linear and cosine decay nearly double ' +
+    'the worst gap of a constant rate. Where gradients are noisy or jump, decay helps.',
 });

@@ -11,18 +11,12 @@ export default theorem({
   summary:
     'On convex Lipschitz functions, a linear cooldown over the last fraction $q$ of a long run has ' +
     '$\\sqrt{\\frac{2 + \\log(2/q - 1)}{4 - 2q}}$ times the worst-case gap of linear decay',
-  notes:
-    'For m = T + 1 the bound is that of linear decay, D G/sqrt(T + 1). In a long run that cools down over its last part q ' +
-    'it is exact, and sqrt((2 + log(2/q - 1))/(4 - 2 q)) times as large: 1.08 for a fifth, 1.14 for a tenth. The best rate before ' +
-    'such a cooldown is about half the best peak of linear decay.',
-  source: ['hagele2024', 'schaipp2025, for a larger bound'],
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: gradientDescent({ eta: 'c*D/(G*sqrt(N*Q))*min(1, (T - k)/m)' }),
   parameters: { T: '2..inf', m: '2..inf', c: '(0, inf)' },
-  testRanges: { T: '2..40', m: '2..41', c: '[0.2, 5]' },
-  when: 'm <= T + 1',
   where: { N: '2*(T + 1) - m', Q: '1 + log((N - 1)/(m - 1))/2' },
+  when: 'm <= T + 1',
   symbols: {
     m: 'steps of the cooldown',
     c: 'rate over its best value',
@@ -30,7 +24,10 @@ export default theorem({
     Q: 'what the constant part costs',
   },
   claim: 'gap <= D*G*sqrt(Q/N)*(c + 1/c)/2 when k == T',
+
+  source: ['hagele2024', 'schaipp2025, for a larger bound'],
   provenance: { derived: 'docs/explanation/derivations.md#a-cooldown' },
+
   proofIdea:
     'In the exact formula for any schedule, with steps of size 1, the cooldown gives $M = m$, which exceeds twice ' +
     'the sum of its steps by 1. Each constant step before it adds $2 + 1/M$. So $M$ comes to at least $N$, and the ' +
@@ -44,4 +41,10 @@ export default theorem({
     'D*G/sqrt(T + 1)*(c + 1/c)/2': 'claims the bound of linear decay for every cooldown length',
     'D*G/sqrt(N)*(c + 1/c)/2': 'omits the logarithmic factor Q',
   },
+  testRanges: { T: '2..40', m: '2..41', c: '[0.2, 5]' },
+
+  notes:
+    'For m = T + 1 the bound is that of linear decay, D G/sqrt(T + 1). In a long run that cools down over its last part q ' +
+    'it is exact, and sqrt((2 + log(2/q - 1))/(4 - 2 q)) times as large: 1.08 for a fifth, 1.14 for a tenth. The best rate before ' +
+    'such a cooldown is about half the best peak of linear decay.',
 });

@@ -7,17 +7,12 @@ export default theorem({
   summary:
     'With exact line search on a strongly convex quadratic in $n$ dimensions, BFGS and DFP reach $x_n = x^*$ ' +
     'and $H_n = A^{-1}$',
+
   setting:
     'Let BFGS, DFP or a mixture of their updates run from the identity with exact line searches on a strongly ' +
     'convex quadratic of $n$ weights, and let conjugate gradients run from the same initial point. Let these need ' +
     'all $n$ steps.',
-  notes:
-    'So does every mixture of their updates, the Broyden class; from the identity all make the steps of conjugate gradients. ' +
-    'In the eigenvectors of the Hessian, with the minimizer 0. The eigenvalues differ and the start has a part along each, so that all n steps are needed.',
-  source: ['dixon1972', 'nazareth1979', 'nocedal2006, Theorem 6.4'],
-
   parameters: { n: '1..inf', e: '(0, inf)^n', z: '(0, inf)^n', phi: '[0, 1]' },
-  testRanges: { n: '1..6', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
   where: {
     'a_{i<=n}': '1 + sum_{j=1}^{i} e_j',
     A: 'diag(a)',
@@ -54,8 +49,8 @@ export default theorem({
   claims: {
     end: {
       claim: 'x_n = 0',
-      provenance: { published: 'nocedal2006, Theorem 6.4' },
       scale: '|z|',
+      provenance: { published: 'nocedal2006, Theorem 6.4' },
       mutants: { 'x_{n-1} = 0': 'claims termination after n - 1 iterations' },
       without: {
         'exact line search': { where: { s_t: 'p_t' }, reason: 'with unit steps, the directions are not conjugate' },
@@ -71,18 +66,27 @@ export default theorem({
       mutants: { 'H_{n-1} = A^-1': 'claims the exact inverse Hessian after n - 1 updates' },
     },
     conjugate: {
-      claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
-      provenance: { published: 'nocedal2006, Theorem 6.4' },
-      scale: '|z|',
       summary: 'the iterates are those of conjugate gradients',
+      claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
+      scale: '|z|',
+      provenance: { published: 'nocedal2006, Theorem 6.4' },
       mutants: {
         'max_{t=1}^{n} |x_t - u_{t-1}| = 0':
           'compares each iterate with the previous iterate of the conjugate gradient method',
       },
     },
   },
+
+  source: ['dixon1972', 'nazareth1979', 'nocedal2006, Theorem 6.4'],
+
   proofIdea:
     'On a quadratic each update keeps the secant equations of all earlier steps. So the new direction is conjugate ' +
     'to them, and lies in the span of the gradients. Only one direction does both.',
+
   examples: [fourEigenvalues(0), fourEigenvalues(1)],
+  testRanges: { n: '1..6', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
+
+  notes:
+    'So does every mixture of their updates, the Broyden class; from the identity all make the steps of conjugate gradients. ' +
+    'In the eigenvectors of the Hessian, with the minimizer 0. The eigenvalues differ and the start has a part along each, so that all n steps are needed.',
 });

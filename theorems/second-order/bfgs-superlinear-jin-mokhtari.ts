@@ -5,17 +5,11 @@ export default theorem({
   summary:
     'Near the minimizer, with unit steps and a good initial Hessian estimate, $\\|x_k - x^*\\| \\le ' +
     '(1/k)^{k/2}\\|x_0 - x^*\\|$',
+
   setting:
     'Let BFGS take unit steps on a strongly convex loss whose Hessian is $M$-Lipschitz. Let it start within ' +
     '$\\mu^{3/2}/(50M)$ of the minimizer, with an inverse Hessian that is off by at most $1/7$ in the Frobenius ' +
     'norm, both measured by the Hessian there.',
-  notes:
-    'The coordinates are such that the minimizer is 0 and the Hessian there is I; the Hessian is 1-Lipschitz. ' +
-    'The tests use |x|^2/2 plus cubes of linear forms. The rate depends on neither the dimension nor the ' +
-    'condition number.',
-  source: 'jin2023',
-  tier: 'core',
-
   parameters: {
     n: '1..inf',
     m: '1..inf',
@@ -51,23 +45,16 @@ export default theorem({
     H: 'estimates of the inverse Hessian',
   },
   claim: '|x_k| <= (1/k)^(k/2)*|x_0|',
+
+  source: 'jin2023',
   provenance: { published: 'jin2023' },
+
   proofIdea:
     'An update lowers the squared error of the matrix by about its squared error along the step, up to the change ' +
     'of the Hessian. The run converges linearly, so these changes have a small sum, and the errors along the steps ' +
     'a bounded sum of squares. Each is about the factor of its step, and a geometric mean is at most the root mean ' +
     'square.',
 
-  testRanges: {
-    n: '1..4',
-    m: '1..3',
-    k: '1..8',
-    eps: '[0.0001, 1/50]',
-    delta: '[0.01, 1/7]',
-    b: '[-1, 1]^(m x n)',
-    B: '[-1, 1]^(n x n)',
-    z: '[-1, 1]^n',
-  },
   mutants: {
     '(1/7)^k*|x_0|': {
       counterexample: scalarCubic(1 / 7, 0.02),
@@ -88,6 +75,22 @@ export default theorem({
       reason: 'far from the minimizer, the Hessian differs from its initial estimate',
     },
   },
+  testRanges: {
+    n: '1..4',
+    m: '1..3',
+    k: '1..8',
+    eps: '[0.0001, 1/50]',
+    delta: '[0.01, 1/7]',
+    b: '[-1, 1]^(m x n)',
+    B: '[-1, 1]^(n x n)',
+    z: '[-1, 1]^n',
+  },
+
+  notes:
+    'The coordinates are such that the minimizer is 0 and the Hessian there is I; the Hessian is 1-Lipschitz. ' +
+    'The tests use |x|^2/2 plus cubes of linear forms. The rate depends on neither the dimension nor the ' +
+    'condition number.',
+  tier: 'core',
 });
 
 function scalarCubic(delta: number, eps: number) {

@@ -5,7 +5,6 @@ export default theorem({
   summary:
     'On a strongly convex quadratic in $n$ dimensions, BFGS with unit steps and $H_0 = I/L$ satisfies ' +
     '$\\lambda_k \\le (n\\kappa/k)^{k/2}\\lambda_0$, where $\\lambda$ is the Newton decrement',
-  source: ['rodomanov2021', 'rodomanov2021new, the second bound'],
 
   setting:
     'Let BFGS, DFP or a mixture of their updates take unit steps on a quadratic of $n$ weights, from the guess $LI$ ' +
@@ -60,16 +59,16 @@ export default theorem({
       },
     },
     dfp: {
-      claim: 'lambda_k <= (n*kappa^2/k)^(k/2)*lambda_0',
       summary: 'for DFP and the convex Broyden class',
+      claim: 'lambda_k <= (n*kappa^2/k)^(k/2)*lambda_0',
       provenance: { published: 'rodomanov2021' },
       mutants: {
         '(n/k)^(k/2)*lambda_0': { counterexample: illConditioned(0, 12), reason: 'omits the condition number' },
       },
     },
     linear: {
-      claim: 'lambda_k <= (1 - 1/kappa)^k*lambda_0',
       summary: 'the linear rate of gradient descent holds from the start',
+      claim: 'lambda_k <= (1 - 1/kappa)^k*lambda_0',
       provenance: { published: 'rodomanov2021' },
       tightness: { ratio: 1, on: on({ a: [0.1, 1], z: [1, 0], phi: 1, k: 1 }) },
       mutants: { '(1 - 1/kappa)^(2*k)*lambda_0': 'claims the contraction factor (1 - 1/kappa)^2' },
@@ -83,10 +82,13 @@ export default theorem({
     },
   },
 
+  source: ['rodomanov2021', 'rodomanov2021new, the second bound'],
+
   proofIdea:
     'The trace of the Hessian estimate, relative to the Hessian, starts below $n\\kappa$. Each update lowers it by ' +
     'the square of the contraction factor of that step, so these squares have a bounded sum. The inequality of ' +
     'arithmetic and geometric means then bounds their product.',
+
   testRanges: { n: '2..4', k: '1..12', phi: '{1, 0, 0.5}', a: '[0.05, 1]^n', z: '[-3, 3]^n' },
 
   notes:

@@ -9,7 +9,6 @@ export default theorem({
   summary:
     'On a strongly convex quadratic in $d$ dimensions, BFGS with a lenient Wolfe search satisfies ' +
     '$f(x_k) - f^* \\le (2(\\kappa^{d/k} - 1))^k \\kappa\\Delta$, so it needs $O(d\\log\\kappa)$ iterations',
-  source: 'rodomanov2021new',
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: wolfeBfgs({ c1: '1/4', c2: '1 - 1/(2*kappa)', M: 'L' }),
@@ -26,8 +25,8 @@ export default theorem({
       },
     },
     sharper: {
-      claim: 'gap <= (2*(kappa^(d/k) - 1))^k*kappa*Delta when k >= 1',
       summary: 'with the exponent d/k in place of 13 d/(6 k)',
+      claim: 'gap <= (2*(kappa^(d/k) - 1))^k*kappa*Delta when k >= 1',
       provenance: { derived: 'docs/explanation/line-searches.md#bfgs-on-quadratics' },
       mutants: {
         [WITHOUT_DIMENSION]: { counterexample: fourScales(), reason: 'omits the dimension d and the factor 2' },
@@ -35,9 +34,12 @@ export default theorem({
     },
   },
 
+  source: 'rodomanov2021new',
+
   proofIdea:
     'The line search always accepts the unit step. A step that contracts little lowers the determinant of the ' +
     'Hessian estimate by a large factor, and all these factors multiply to at most $\\kappa^d$.',
+
   without: {
     updates: {
       method: gradientDescent({ eta: '1/L' }),
@@ -47,6 +49,7 @@ export default theorem({
   },
   examples: valley(),
   testRanges: { T: '1..12' },
+
   notes:
     'The line search accepts every unit step, so the bound of Rodomanov and Nesterov applies. We have not seen ' +
     'their paper, and the derivation of the sharper bound does not use it.',

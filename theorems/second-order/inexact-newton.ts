@@ -13,14 +13,11 @@ export default theorem({
   summary:
     'If the Newton system is solved to the relative residual $\\epsilon$, then $\\|\\nabla f(x^+)\\| \\le ' +
     '\\epsilon\\|\\nabla f(x)\\| + \\frac{(1 + \\epsilon)^2M}{2\\mu^2}\\|\\nabla f(x)\\|^2$',
-  notes: 'Hessian-free methods stop conjugate gradients at such a residual.',
-  source: ['dembo1982', 'boyd2004, Section 9.5.3'],
 
   assumes: ['strongly-convex(mu)', 'hessian-lipschitz(M)', 'twice-differentiable', 'minimizer', 'relative-error(eps)'],
   method: inexactNewton,
-  testRanges: { T: '1..4' },
-  symbols: { quadratic: 'what an exact step leaves of the gradient [F/X]', eps: '$\\epsilon$ relative residual' },
   where: { quadratic: 'M/(2*mu^2)*gradNorm_{k-1}^2' },
+  symbols: { quadratic: 'what an exact step leaves of the gradient [F/X]', eps: '$\\epsilon$ relative residual' },
   claims: {
     general: {
       claim: 'gradNorm <= eps*gradNorm_{k-1} + (1 + eps)^2*quadratic when k >= 1',
@@ -35,16 +32,20 @@ export default theorem({
       },
     },
     'exact solves': {
+      summary: 'near the minimum, exact steps double the correct digits',
       claim: 'gradNorm <= quadratic when k >= 1 and eps == 0',
       provenance: { published: 'boyd2004, Section 9.5.3' },
-      summary: 'near the minimum, exact steps double the correct digits',
       tightness: { ratio: 0.99, on: exactSolves(0.001) },
       mutants: { 'M^2/mu^4*gradNorm_{k-1}^3': 'claims cubic instead of quadratic convergence' },
     },
   },
+
+  source: ['dembo1982', 'boyd2004, Section 9.5.3'],
+
   proofIdea:
     'The new gradient is the residual of the linear system, plus at most $M/2$ times the squared step. And the step ' +
     'is at most $(1 + \\epsilon)/\\mu$ times the gradient.',
+
   without: {
     'strongly-convex': {
       counterexample: on(exactSolves(0.1), { mu: 4 }),
@@ -58,4 +59,7 @@ export default theorem({
       reason: 'the Hessian is only Hölder continuous at the minimizer',
     },
   },
+  testRanges: { T: '1..4' },
+
+  notes: 'Hessian-free methods stop conjugate gradients at such a residual.',
 });

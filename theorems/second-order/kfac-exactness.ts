@@ -6,16 +6,10 @@ export default theorem({
   summary:
     'For $N$ invertible linear layers, a K-FAC step of size $h/N$ reduces the error $R$ of their product to ' +
     'at most $|1 - h|\\|R\\| + h^2\\|R\\|^2/\\sigma_{\\min}$',
+
   setting:
     'Let $N$ invertible square linear layers take one step of undamped K-FAC of the size $h/N$, on least squares ' +
     'with inputs of full rank.',
-  notes:
-    'Bernacchia et al. show that on deep linear networks the block-diagonal natural gradient is exact to ' +
-    'first order, up to the factor N. This claim adds the remainder for a finite step. It depends neither on ' +
-    'the conditioning of the inputs nor on how the product is split among the layers.',
-  source: ['martens2015, for the method', 'bernacchia2018, for short steps'],
-  tier: 'core',
-
   parameters: {
     N: '1..inf',
     d: '1..inf',
@@ -70,8 +64,8 @@ export default theorem({
       },
     },
     sharp: {
-      claim: '|P_N - Y|_2 <= |1 - h|*|R|_2 + s*((1 + h*|R|_2/(N*s))^N - 1 - h*|R|_2/s)',
       summary: 'the sharp bound, at any distance from the fit',
+      claim: '|P_N - Y|_2 <= |1 - h|*|R|_2 + s*((1 + h*|R|_2/(N*s))^N - 1 - h*|R|_2/s)',
       provenance: {
         derived:
           'The step replaces W_l by A_l (I - (h/N) A_N^-1 R) A_{l-1}^-1, so the product telescopes to A_N (I - (h/N) A_N^-1 R)^N. Expand the power and bound each term by its norm.',
@@ -80,21 +74,15 @@ export default theorem({
     },
   },
   scale: '1',
+
+  source: ['martens2015, for the method', 'bernacchia2018, for short steps'],
+
   proofIdea:
     'The Fisher block of a layer is exactly the Kronecker product of $C_l$ and $S_l$. So its step is ' +
     '$-(h/N)B_l^{-1}RA_{l-1}^{-1}$, whatever the inputs. Together these make the product $A_N(I - hA_N^{-1}R/N)^N$. ' +
     'Expand that power: its linear term removes $hR$, and the rest is at most $s(e^r - 1 - r) \\le sr^2$ for ' +
     '$r = h\\|R\\|_2/s \\le 1$.',
 
-  testRanges: {
-    N: '1..4',
-    d: '1..3',
-    n: '3..5',
-    h: '[0.05, 1.5]',
-    W: '[-2, 2]^(N x d x d)',
-    X: '[-2, 2]^(n x d)',
-    R: '[-0.3, 0.3]^(d x d)',
-  },
   without: {
     'the factor of the inputs': {
       where: { C_l: 'I_d' },
@@ -105,6 +93,21 @@ export default theorem({
       reason: 'without this Kronecker factor, the step depends on the scale of the later layers',
     },
   },
+  testRanges: {
+    N: '1..4',
+    d: '1..3',
+    n: '3..5',
+    h: '[0.05, 1.5]',
+    W: '[-2, 2]^(N x d x d)',
+    X: '[-2, 2]^(n x d)',
+    R: '[-0.3, 0.3]^(d x d)',
+  },
+
+  notes:
+    'Bernacchia et al. show that on deep linear networks the block-diagonal natural gradient is exact to ' +
+    'first order, up to the factor N. This claim adds the remainder for a finite step. It depends neither on ' +
+    'the conditioning of the inputs nor on how the product is split among the layers.',
+  tier: 'core',
 });
 
 function scalarLayers(N: number, h: number) {

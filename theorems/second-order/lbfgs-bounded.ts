@@ -5,16 +5,10 @@ export default theorem({
   summary:
     'On smooth strongly convex functions, the eigenvalues of the L-BFGS matrix with memory $m$ lie between ' +
     '$\\frac{1}{(m + 1)L}$ and a constant that depends only on $m$, $\\mu$ and $L$',
+
   setting:
     'Let L-BFGS make its estimate $H_m$ of the inverse Hessian from $m$ steps, along which the curvatures lie ' +
     'between 1 and $\\kappa$. Let it begin with the usual multiple of the identity.',
-  notes:
-    'Here mu = 1. These bounds are the main step in the proof of linear convergence by Liu and Nocedal; ' +
-    'second-order/quasi-newton-angle-linear-rate is the other. Their trace and determinant argument gives ' +
-    'constants that also depend on the dimension.',
-  source: 'liu1989',
-  tier: 'core',
-
   parameters: { m: '1..inf', d: '2..inf', s: '(-inf, inf)^(m x d)', u: '(-inf, inf)^(m x d)', kappa: '(1, inf)' },
   where: {
     y_i: '((kappa + 1)*s_i + (kappa - 1)*|s_i|*u_i/max(1, |u_i|))/2',
@@ -45,8 +39,8 @@ export default theorem({
       mutants: { '1/kappa': 'claims the lower bound 1/L of the exact inverse Hessian' },
     },
     above: {
-      claim: 'lambdaMax(H_m) <= (q^(m + 1) - 1)/(q - 1)',
       summary: 'the upper bound',
+      claim: 'lambdaMax(H_m) <= (q^(m + 1) - 1)/(q - 1)',
       provenance: {
         derived:
           '|V_i|^2 = |s|^2 |y|^2/<s, y>^2 <= q and |s|^2/<s, y> <= 1, so |H_i| <= q |H_{i-1}| + 1, with |H_0| <= 1.',
@@ -59,12 +53,21 @@ export default theorem({
       },
     },
   },
+
+  source: 'liu1989',
+
   proofIdea:
     'The inverse of $H$ begins as at most $\\kappa$ times the identity. Each update takes a positive semidefinite ' +
     'part away, and adds $yy^T/\\langle s, y\\rangle$, whose norm is at most $\\kappa$. In $H$ itself an update ' +
     'multiplies the norm by $q$ at most, and adds at most 1.',
 
   testRanges: { m: '1..4', d: '2..4', kappa: '[1.1, 100]', s: '[-1, 1]^(m x d)', u: '[-1, 1]^(m x d)' },
+
+  notes:
+    'Here mu = 1. These bounds are the main step in the proof of linear convergence by Liu and Nocedal; ' +
+    'second-order/quasi-newton-angle-linear-rate is the other. Their trace and determinant argument gives ' +
+    'constants that also depend on the dimension.',
+  tier: 'core',
 });
 
 /** One step whose gradient difference makes a large angle with it. */

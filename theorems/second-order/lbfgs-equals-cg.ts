@@ -5,15 +5,11 @@ export default theorem({
   summary:
     'With exact line search on a strongly convex quadratic, L-BFGS with any memory has the iterates of ' +
     'conjugate gradients, and terminates in $n$ steps',
+
   setting:
     'Let L-BFGS run with exact line searches on a strongly convex quadratic, and let conjugate gradients run from ' +
     'the same initial point.',
-  notes:
-    'From the identity. In the eigenvectors of the Hessian, with the minimizer 0; the eigenvalues differ, so that all n steps are needed.',
-  source: ['nazareth1979', 'kolda1998', 'nocedal2006, Section 7.2'],
-
   parameters: { n: '1..inf', m: '1..inf', k: '1..inf', e: '(0, inf)^n', z: '(0, inf)^n' },
-  testRanges: { n: '1..6', m: '1..5', k: '1..4', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
   where: {
     'a_{i<=n}': '1 + sum_{j=1}^{i} e_j',
     A: 'diag(a)',
@@ -52,8 +48,8 @@ export default theorem({
   claims: {
     iterates: {
       claim: 'max_{t=1}^{n} |x_t - u_t| = 0',
-      provenance: { published: 'kolda1998' },
       scale: '|z|',
+      provenance: { published: 'kolda1998' },
       mutants: { 'max_{t=1}^{n} |x_t - u_{t-1}| = 0': 'a step behind' },
       without: {
         memory: { where: { p_t: '-A*x_t' }, reason: 'L-BFGS without memory is steepest descent' },
@@ -62,19 +58,27 @@ export default theorem({
     },
     end: {
       claim: 'x_n = 0',
-      provenance: { published: 'kolda1998' },
       scale: '|z|',
+      provenance: { published: 'kolda1998' },
       mutants: { 'x_{n-1} = 0': 'a step less' },
     },
     rate: {
-      claim: 'lambda_k <= 2*q^k*lambda_0 when n >= 2 and k <= n',
       summary: 'the Chebyshev bound of conjugate gradients',
+      claim: 'lambda_k <= 2*q^k*lambda_0 when n >= 2 and k <= n',
       provenance: { derived: 'Combine the first claim with momentum/conjugate-gradient-energy-norm.' },
       mutants: { 'q^(2*k)*lambda_0': 'twice the rate' },
     },
   },
+
+  source: ['nazareth1979', 'kolda1998', 'nocedal2006, Section 7.2'],
+
   proofIdea:
     'After exact line searches the new gradient is orthogonal to all earlier steps and gradients. So all pairs but ' +
     'the last drop out, and that one gives the formula of conjugate gradients.',
+
   examples: on({ m: 1, k: 2, e: [1, 1, 1, 1], z: [1, 1, 1, 1] }),
+  testRanges: { n: '1..6', m: '1..5', k: '1..4', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
+
+  notes:
+    'From the identity. In the eigenvectors of the Hessian, with the minimizer 0; the eigenvalues differ, so that all n steps are needed.',
 });

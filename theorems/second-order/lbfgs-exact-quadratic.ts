@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'With any memory $m \\ge 1$, the error in the energy norm after $k$ iterations is at most ' +
     '$2\\left(\\frac{\\sqrt{\\kappa} - 1}{\\sqrt{\\kappa} + 1}\\right)^k$ times the initial error',
-  source: ['nazareth1979', 'kolda1998'],
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: exactLbfgs,
@@ -15,9 +14,12 @@ export default theorem({
   when: 'kappa > 1',
   symbols: { m: 'number of stored pairs', q: 'contraction factor' },
   claim: 'energy <= 2*q^k*energy0',
+
+  source: ['nazareth1979', 'kolda1998'],
   provenance: { derived: 'Combine second-order/lbfgs-equals-cg with momentum/conjugate-gradient-energy-norm.' },
 
   proofIdea: 'With exact line search on a quadratic, L-BFGS has the iterates of conjugate gradients.',
+
   mutants: { 'q^k*energy0': { counterexample: valley(1), reason: 'omits the factor 2' } },
   without: {
     memory: {
@@ -28,6 +30,7 @@ export default theorem({
   },
   examples: valley(6),
   testRanges: { T: '1..6', m: '1..3' },
+
   tier: 'core',
 });
 

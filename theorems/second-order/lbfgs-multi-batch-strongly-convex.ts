@@ -8,11 +8,6 @@ export default theorem({
     'With matrices $aI \\preceq H_k \\preceq bI$, $\\alpha < \\frac{1}{2a\\mu}$ and gradients at most $G$ ' +
     'along the run, the gap converges like $(1 - 2\\alpha a\\mu)^k$ to at most $\\frac{\\alpha b^2 G^2 ' +
     'L}{4a\\mu}$',
-  notes:
-    'The correction is ours, and so is the reading of G as a maximum over the run. The gradients are exact ' +
-    'here, and stochastic in the source. The tests use the matrices with the eigenvalue b along the last step ' +
-    'and a on its complement.',
-  source: 'berahas2016, Theorem 3.2',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: boundedMatrixStep('alpha', '∇f(x)'),
@@ -25,9 +20,19 @@ export default theorem({
     G: 'largest gradient norm of the run so far [F/X]',
   },
   claim: 'gap <= (1 - 2*alpha*a*mu)^k*Delta + (1 - (1 - 2*alpha*a*mu)^k)*alpha*b^2*G^2*L/(4*a*mu)',
+
+  source: 'berahas2016, Theorem 3.2',
   provenance: {
     derived:
       'The descent lemma and strong convexity give gap+ <= (1 - 2 alpha a mu) gap + L (alpha b G)^2/2. Unroll this recursion.',
+  },
+
+  proofIdea:
+    'A step multiplies the gap by at most $1 - 2\\alpha a\\mu$, and adds at most $\\alpha^2 b^2 G^2 L/2$. Unrolling ' +
+    'this recursion gives the same power in both terms of the bound.',
+
+  mutants: {
+    '(1 - 2*alpha*a*mu)^k*Delta': { counterexample: scalarQuadratic(), reason: 'omits the term of the gradients' },
   },
   falseClaims: {
     'gap <= (1 - 2*alpha*a*mu)^k*Delta + (1 - (1 - alpha*a*mu)^k)*alpha*b^2*G^2*L/(4*a*mu)': {
@@ -51,15 +56,13 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'A step multiplies the gap by at most $1 - 2\\alpha a\\mu$, and adds at most $\\alpha^2 b^2 G^2 L/2$. Unrolling ' +
-    'this recursion gives the same power in both terms of the bound.',
-
-  testRanges: { T: '1..12', a: '[0.2, 1]', b: '[a, 5*a]' },
   examples: scalarQuadratic(),
-  mutants: {
-    '(1 - 2*alpha*a*mu)^k*Delta': { counterexample: scalarQuadratic(), reason: 'omits the term of the gradients' },
-  },
+  testRanges: { T: '1..12', a: '[0.2, 1]', b: '[a, 5*a]' },
+
+  notes:
+    'The correction is ours, and so is the reading of G as a maximum over the run. The gradients are exact ' +
+    'here, and stochastic in the source. The tests use the matrices with the eigenvalue b along the last step ' +
+    'and a on its complement.',
 });
 
 function scalarQuadratic() {

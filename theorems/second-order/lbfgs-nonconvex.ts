@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'If L-BFGS stores only pairs with $\\langle s, y\\rangle > \\epsilon\\|s\\|^2$ and takes Armijo steps, ' +
     'its smallest squared gradient on a smooth function is $O(1/k)$',
-  source: 'liu1989, for the method',
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: lbfgs,
@@ -31,9 +30,9 @@ export default theorem({
       },
     },
     pl: {
-      claim: 'gap <= (1 - 2*c*(1 - c)*mu/(K*L))^k*Delta',
-      assumes: ['pl(mu)'],
       summary: 'a linear rate under the PL inequality',
+      assumes: ['pl(mu)'],
+      claim: 'gap <= (1 - 2*c*(1 - c)*mu/(K*L))^k*Delta',
       provenance: { derived: 'docs/explanation/derivations.md#l-bfgs' },
       mutants: {
         '(1 - sqrt(mu/L))^k*Delta': {
@@ -44,9 +43,12 @@ export default theorem({
     },
   },
 
+  source: 'liu1989, for the method',
+
   proofIdea:
     'The threshold on the curvature of the stored pairs bounds the condition number of the matrix. An Armijo step ' +
     'then gains a fixed multiple of the squared gradient norm, and the gains sum to at most $\\Delta$.',
+
   examples: [wellConditioned(), on(wellConditioned(), { eps: 1, T: 12 })],
   testRanges: { T: '1..12', m: '1..5' },
 

@@ -7,10 +7,6 @@ export default theorem({
   summary:
     'With step sizes $\\epsilon/(k + t_0)$, large enough $\\epsilon$ and $t_0$, and gradients bounded along the ' +
     'run, the gap of L-BFGS from $H_0 = I/L$ on a smooth strongly convex function is $O(1/k)$',
-  notes:
-    'The correction is ours, and so is the reading of G as a maximum over the run. The gradients are exact here, ' +
-    'and stochastic in the source. The first matrix is I/L here, and I in the source.',
-  source: 'mokhtari2015, Theorem 7',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: scheduledLbfgs({ eta: 'eps/(k + t0)' }),
@@ -24,9 +20,30 @@ export default theorem({
     G: 'largest gradient norm of the run so far [F/X]',
   },
   claim: 'gap <= max(eps^2*C*L*G^2/(2*c^2*(2*mu*eps - C)), t0*Delta)/(t0 + k) when C < 2*mu*eps',
+
+  source: 'mokhtari2015, Theorem 7',
   provenance: {
     derived:
       'Let t = k + t0, q = 2 mu eps/C and B = L (eps G/c)^2/2, and let Q be the maximum in the claim. Lemma 4 of the source puts the eigenvalues of H between 1/C and 1/c for k >= 1. With the first matrix I/L instead of I, this also holds for k = 0, since c <= L <= C. So gap+ <= (1 - q/t) gap + B/t^2. If t >= q, then gap <= Q/t and B <= (q - 1) Q give gap+ <= (t - 1) Q/t^2 <= Q/(t + 1). Otherwise Q/(t + 1) >= B/q^2 >= G^2/(2 mu), because C >= 2 c, and this bounds every gap by strong convexity.',
+  },
+
+  proofIdea:
+    'The eigenvalues of the matrix lie between $1/C$ and $1/c$. A step therefore multiplies the bound on the gap by ' +
+    '$1 - 2\\mu\\epsilon/(C(k + t_0))$, and adds a term of order $1/k^2$. An induction gives the order $1/k$ if ' +
+    '$2\\mu\\epsilon > C$.',
+
+  mutants: {
+    't0*Delta/(t0 + k)': {
+      counterexample: scalarQuadratic(2, 1, 1),
+      reason: 'omits the term of the gradients, although the first step can overshoot',
+    },
+  },
+  without: {
+    'H_0 = I/L': {
+      method: scheduledLbfgs({ eta: 'eps/(k + t0)', L: 1 }),
+      counterexample: on(quadratic({ spectrum: [0.1], start: [1] }), { m: 1, eps: 2, t0: 100, T: 1 }),
+      reason: 'with the first matrix I of the source, the first step is too short if L is small',
+    },
   },
   falseClaims: {
     'gap <= max((eps*t0)^2*C*L*G^2/(2*c^2*(2*mu*eps*t0 - C)), t0*Delta)/(t0 + k) when C < 2*mu*eps*t0': {
@@ -55,26 +72,12 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'The eigenvalues of the matrix lie between $1/C$ and $1/c$. A step therefore multiplies the bound on the gap by ' +
-    '$1 - 2\\mu\\epsilon/(C(k + t_0))$, and adds a term of order $1/k^2$. An induction gives the order $1/k$ if ' +
-    '$2\\mu\\epsilon > C$.',
-
-  testRanges: { T: '1..12', m: '1..3', eps: '[0.1, 100]', t0: '[1, 100]' },
   examples: [scalarQuadratic(2, 40, 12), scalarQuadratic(0.1, 20, 1)],
-  mutants: {
-    't0*Delta/(t0 + k)': {
-      counterexample: scalarQuadratic(2, 1, 1),
-      reason: 'omits the term of the gradients, although the first step can overshoot',
-    },
-  },
-  without: {
-    'H_0 = I/L': {
-      method: scheduledLbfgs({ eta: 'eps/(k + t0)', L: 1 }),
-      counterexample: on(quadratic({ spectrum: [0.1], start: [1] }), { m: 1, eps: 2, t0: 100, T: 1 }),
-      reason: 'with the first matrix I of the source, the first step is too short if L is small',
-    },
-  },
+  testRanges: { T: '1..12', m: '1..3', eps: '[0.1, 100]', t0: '[1, 100]' },
+
+  notes:
+    'The correction is ours, and so is the reading of G as a maximum over the run. The gradients are exact here, ' +
+    'and stochastic in the source. The first matrix is I/L here, and I in the source.',
 });
 
 function scalarQuadratic(eps: number, t0: number, T: number) {

@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'For smooth strongly convex components, a small step size and long enough epochs, L-BFGS with the ' +
     'gradients of SVRG converges linearly in expectation',
-  source: 'moritz2016, Lemma 4 and Theorem 7',
 
   assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer'],
   method: svrgLbfgs,
@@ -44,8 +43,8 @@ export default theorem({
       },
     },
     anyLength: {
-      claim: 'E[gap] <= q^k*Delta',
       summary: 'the same bound for epochs of any length',
+      claim: 'E[gap] <= q^k*Delta',
       provenance: {
         derived:
           'The gradient estimate at y has a second moment of at most 4 L (f(y) - f* + f(x) - f*). By Lemma 4 of the source and the descent lemma, an inner step lowers E f(y) by at least 2 eta (a mu - eta b^2 L^2)(f(y) - f*) - 2 eta^2 b^2 L^2 (f(x) - f*). Sum over the epoch.',
@@ -53,10 +52,13 @@ export default theorem({
     },
   },
 
+  source: 'moritz2016, Lemma 4 and Theorem 7',
+
   proofIdea:
     'The trace and the determinant bound the eigenvalues of the matrix by $a$ and $b$. An inner step then lowers ' +
     'the expected gap by the fraction $2\\eta a\\mu$, up to the second moment of the direction. As for SVRG, the ' +
     'gaps of the inner iterate and of the snapshot bound this moment. Sum over the epoch.',
+
   examples: [parabolas([1], 0.01, 130), parabolas([1, 0.9], 0.015, 200)],
   testRanges: { T: '1', N: '1..4', m: '1..2', B: '1..2', P: '1..2' },
 

@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'On smooth strongly convex functions, L-BFGS with memory $m$ and Armijo steps converges linearly, at a ' +
     'rate that does not depend on the dimension',
-  source: 'liu1989',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: lbfgs({ eps: '0' }),
@@ -19,11 +18,14 @@ export default theorem({
     K: 'bound on the condition number of the inverse Hessian estimate',
   },
   claim: 'gap <= (1 - 2*c*(1 - c)/(kappa*K))^k*Delta',
+
+  source: 'liu1989',
   provenance: { derived: 'docs/explanation/derivations.md#l-bfgs' },
 
   proofIdea:
     'The matrix results from at most $m$ updates, so its condition number is bounded. An Armijo step then gains a ' +
     'fixed multiple of the squared gradient norm, which strong convexity compares with the gap.',
+
   mutants: {
     '(1 - 1/sqrt(kappa))^k*Delta': {
       counterexample: valley(),

@@ -6,15 +6,10 @@ export default theorem({
   summary:
     'Under a reparametrization $w = \\phi(v)$ with an $M$-Lipschitz Jacobian, the natural gradient steps in ' +
     'the two coordinate systems differ by at most $\\frac{M}{2}\\|v\\|^2 = O(\\eta^2)$',
+
   setting:
     'Let a model take an undamped natural gradient step in its weights $w$, and another one in weights $v$ with ' +
     '$w = \\phi(v)$.',
-  notes:
-    'For a linear reparametrization M = 0, so the iterates correspond exactly. In general the natural ' +
-    'gradient flows correspond. The tests use quadratic maps phi.',
-  source: ['amari1998', 'martens2020, Section 12'],
-  tier: 'core',
-
   parameters: {
     n: '3..inf',
     d: '1..inf',
@@ -41,25 +36,18 @@ export default theorem({
     eta: 'step size',
   },
   claim: '|phi(v) - w| <= M/2*|v|^2',
+  scale: '|w|',
+
+  source: ['amari1998', 'martens2020, Section 12'],
   provenance: {
     derived:
       'The gradient and the Fisher matrix transform with the Jacobian A, so A v = w. The left side is then the Taylor remainder |phi(v) - A v|.',
   },
-  scale: '|w|',
+
   proofIdea:
     'With $A$ the Jacobian of $\\phi$, the gradient becomes $A^T g$, and the Fisher matrix $A^T F A$. So the step ' +
     'in $v$ is $A^{-1}$ times that in $w$. The remainder is Taylor’s remainder of $\\phi$.',
 
-  testRanges: {
-    n: '3..5',
-    d: '1..3',
-    eta: '[0.01, 1]',
-    S: '[-1, 1]^(n x d)',
-    g: '[-1, 1]^d',
-    A: '[-2, 2]^(d x d)',
-    b: '[-1, 1]^d',
-    c: '[-1, 1]^d',
-  },
   tightness: { ratio: 1, on: on({ S: rows('1; 0.5; -1'), g: [1], eta: 0.1, A: [[2]], b: [1], c: [0.2] }) },
   mutants: { 'M/2*|v|^3': 'claims an error of third order' },
   without: {
@@ -72,4 +60,19 @@ export default theorem({
       reason: 'damping depends on the coordinates',
     },
   },
+  testRanges: {
+    n: '3..5',
+    d: '1..3',
+    eta: '[0.01, 1]',
+    S: '[-1, 1]^(n x d)',
+    g: '[-1, 1]^d',
+    A: '[-2, 2]^(d x d)',
+    b: '[-1, 1]^d',
+    c: '[-1, 1]^d',
+  },
+
+  notes:
+    'For a linear reparametrization M = 0, so the iterates correspond exactly. In general the natural ' +
+    'gradient flows correspond. The tests use quadratic maps phi.',
+  tier: 'core',
 });

@@ -6,18 +6,11 @@ export default theorem({
   summary:
     'If the Jacobian has full row rank and is $C$-stable, step sizes $\\eta \\le \\frac{1 - 2C}{(1 + C)^2}$ give ' +
     '$\\|u(w_k) - y\\|^2 \\le (1 - \\eta)^k\\|u(w_0) - y\\|^2$',
+
   setting:
     'Let natural gradient steps fit a model with more weights than examples. Let its Jacobian have the least ' +
     'singular value $s > 0$ at initialization, and change by at most $Cs/3$ within the distance ' +
     '$3\\|u(w_0) - y\\|/s$ from there.',
-  notes:
-    'The natural gradient is the smallest change of the weights that fits the linearized model. Stability ' +
-    'means that the Jacobian changes by at most C sigma/3 within the distance 3 |u(w_0) - y|/sigma of w_0, ' +
-    'where sigma is its smallest singular value at w_0. The tests use quadratic models with exactly this ' +
-    'constant.',
-  source: 'zhang2019, Theorem 1',
-  tier: 'core',
-
   parameters: {
     n: '1..inf',
     p: '4..inf',
@@ -50,8 +43,8 @@ export default theorem({
   claims: {
     general: {
       claim: '|u(w_k) - y|^2 <= (1 - eta)^k*|u(w_0) - y|^2',
-      provenance: { published: 'zhang2019, Theorem 1' },
       scale: '|y|^2',
+      provenance: { published: 'zhang2019, Theorem 1' },
       mutants: { '(1 - eta)^(3*k)*|u(w_0) - y|^2': 'claims the exponent 3k, although linear models attain only 2k' },
       without: {
         'the Fisher matrix': {
@@ -62,16 +55,20 @@ export default theorem({
     },
     linear: {
       claim: '|u(w_k) - y|^2 = (1 - eta)^(2*k)*|u(w_0) - y|^2 when C == 0',
-      provenance: { derived: 'For a linear model, each step multiplies the residual by 1 - eta.' },
       scale: '|y|^2',
+      provenance: { derived: 'For a linear model, each step multiplies the residual by 1 - eta.' },
       mutants: { '(1 - 1.02*eta)^(2*k)*|u(w_0) - y|^2': 'replaces eta by 1.02 eta in the contraction factor' },
     },
   },
+
+  source: 'zhang2019, Theorem 1',
+
   proofIdea:
     'With independent examples, the natural gradient is the shortest change of the weights that removes all errors ' +
     'of the linearized model. A step moves a fraction $\\eta$ of that way, and the change of the Jacobian spoils at ' +
     'most the fraction $C$ of its effect. The steps shrink geometrically, so the run stays where this holds.',
 
+  examples: [on(illConditioned(), { C: 0, eta: 0.5 }), on(illConditioned(), { C: 0.4, eta: 0.1 })],
   testRanges: {
     n: '1..3',
     p: '4..6',
@@ -81,7 +78,13 @@ export default theorem({
     B: '[-1, 1]^(n x p)',
     y: '[-2, 2]^n',
   },
-  examples: [on(illConditioned(), { C: 0, eta: 0.5 }), on(illConditioned(), { C: 0.4, eta: 0.1 })],
+
+  notes:
+    'The natural gradient is the smallest change of the weights that fits the linearized model. Stability ' +
+    'means that the Jacobian changes by at most C sigma/3 within the distance 3 |u(w_0) - y|/sigma of w_0, ' +
+    'where sigma is its smallest singular value at w_0. The tests use quadratic models with exactly this ' +
+    'constant.',
+  tier: 'core',
 });
 
 function illConditioned() {

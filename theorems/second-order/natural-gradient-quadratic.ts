@@ -6,7 +6,6 @@ export default theorem({
     'With a fixed curvature matrix $B$, the expected loss tends linearly to ' +
     '$\\frac{\\alpha}{4}\\operatorname{tr}((B - \\frac{\\alpha}{2}H)^{-1}\\Sigma)$, and the noise term of the averaged ' +
     'iterate is at most $\\frac{\\operatorname{tr}(H^{-1}\\Sigma)}{2(k + 1)}$ for every $B$',
-  source: 'martens2020, Theorem 5',
 
   setting:
     'Let SGD with the fixed preconditioner $B^{-1}$ minimize a quadratic with the Hessian $H$. The gradient noise ' +
@@ -53,8 +52,8 @@ export default theorem({
       },
     },
     lower: {
-      claim: 'E[h(w_k)] >= (1 - (1 - b)^(2*k))*level + (1 - a)^(2*k)*h(z)',
       summary: 'the matching lower bound',
+      claim: 'E[h(w_k)] >= (1 - (1 - b)^(2*k))*level + (1 - a)^(2*k)*h(z)',
       provenance: { published: 'martens2020, Theorem 5', versionRead: 'JMLR 21' },
       mutants: {
         level: {
@@ -64,16 +63,19 @@ export default theorem({
       },
     },
     averaged: {
-      claim: 'E[h(mean_{t=0}^{k} w_t)] <= min(tr(H^-1*Sigma)/(2*(k + 1)), level) + start',
       summary: 'with averaging, the leading term does not depend on B',
+      claim: 'E[h(mean_{t=0}^{k} w_t)] <= min(tr(H^-1*Sigma)/(2*(k + 1)), level) + start',
       provenance: { published: 'martens2020, Theorem 6', versionRead: 'JMLR 21' },
       mutants: { 'min(tr(H^-1*Sigma)/(2*(k + 1)^2), level) + start': 'claims a noise term of order 1/k^2' },
     },
   },
 
+  source: 'martens2020, Theorem 5',
+
   proofIdea:
     'In the eigenvectors of $B^{-1}H$, a step multiplies each coordinate by a factor between $1 - a$ and $1 - b$, ' +
     'and adds noise of mean 0. So the second moment of each coordinate is a geometric series.',
+
   testRanges: {
     d: '1..2',
     k: '1..3',

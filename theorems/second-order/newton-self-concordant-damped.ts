@@ -7,8 +7,6 @@ export default theorem({
   summary:
     'Each damped Newton step decreases a self-concordant function by at least $\\lambda - \\log(1 + \\lambda)$, ' +
     'where $\\lambda$ is the Newton decrement',
-  source: ['nesterov2018, Theorems 5.1.15 and 5.2.1', 'nesterov1994'],
-  tier: 'core',
 
   assumes: ['self-concordant(s)', 'twice-differentiable', 'minimizer'],
   method: dampedNewton,
@@ -33,15 +31,15 @@ export default theorem({
       },
     },
     gap: {
-      claim: 'gap + s*r <= -s*log(1 - r) when r < 1',
       summary: 'near the minimizer, the decrement bounds the gap',
+      claim: 'gap + s*r <= -s*log(1 - r) when r < 1',
       provenance: { published: 'nesterov2018, Theorem 5.2.1' },
       tightness: { ratio: 1, on: barrier(0.5) },
       mutants: { 'gap <= s*r^2/2': 'claims the value lambda^2/2 of a quadratic' },
     },
     next: {
-      claim: 'r <= before^2*(2 + before)/(1 + before) when k >= 1',
       summary: 'the decrement converges quadratically',
+      claim: 'r <= before^2*(2 + before)/(1 + before) when k >= 1',
       provenance: { published: 'nesterov2018' },
       tightness: { ratio: 0.9, on: barrier(0.99) },
       mutants: {
@@ -49,11 +47,16 @@ export default theorem({
       },
     },
   },
+
+  source: ['nesterov2018, Theorems 5.1.15 and 5.2.1', 'nesterov1994'],
+
   proofIdea:
     'Self-concordance bounds how fast the curvature can grow along a step, in its own norm. Integrated twice, that ' +
     'bounds the loss from above. The damped step minimizes this bound.',
 
   testRanges: { T: '1..10' },
+
+  tier: 'core',
 });
 
 function barrier(start: number) {

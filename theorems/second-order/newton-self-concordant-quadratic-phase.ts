@@ -9,20 +9,20 @@ export default theorem({
   summary:
     'If the Newton decrement satisfies $\\lambda < 1$, a full Newton step gives $\\lambda^+ \\le ' +
     '(\\frac{\\lambda}{1 - \\lambda})^2$',
-  notes: 'A step shrinks every decrement below (3 - sqrt(5))/2 = 0.38.',
-  source: ['nesterov1994', 'nesterov2018, Theorem 5.2.2'],
 
   assumes: ['self-concordant(s)', 'twice-differentiable', 'minimizer'],
   method: newton,
-  testRanges: { T: '1..6' },
+  where: { r: 'decrement/sqrt(s)', before: 'decrement_{k-1}/sqrt(s)' },
   symbols: {
     s: 'f/s is self-concordant; 1 in the sources [F]',
     r: '$\\lambda_k$ Newton decrement of f/s',
     before: '$\\lambda_{k-1}$ the same before the step',
   },
-  where: { r: 'decrement/sqrt(s)', before: 'decrement_{k-1}/sqrt(s)' },
   claim: 'r <= (before/(1 - before))^2 when k >= 1 and before < 1',
+
+  source: ['nesterov1994', 'nesterov2018, Theorem 5.2.2'],
   provenance: { published: 'nesterov2018, Theorem 5.2.2' },
+
   proofIdea:
     'The new gradient is the change of the Hessian along the step, which self-concordance bounds by ' +
     '$\\lambda^2/(1 - \\lambda)$ in the old norm. The new norm is at most $1/(1 - \\lambda)$ times as large.',
@@ -38,4 +38,7 @@ export default theorem({
       reason: 'assumes that f/16 is self-concordant, but only f is',
     },
   },
+  testRanges: { T: '1..6' },
+
+  notes: 'A step shrinks every decrement below (3 - sqrt(5))/2 = 0.38.',
 });

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'On smooth strongly convex functions, exact line search along directions within the angle $\\theta$ of the ' +
     'negative gradient gives $f(x_k) - f^* \\le (1 - \\frac{\\mu}{L}\\cos^2\\theta)^k\\Delta$',
-  notes:
-    'This is why quasi-Newton methods with uniformly bounded condition numbers, such as L-BFGS, converge ' +
-    'linearly. A direction with relative error eps makes an angle with sine at most eps.',
-  source: ['nocedal2006, Section 3.2', 'liu1989'],
-  tier: 'core',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'relative-error(eps)'],
   method: inexactSteepestDescent,
@@ -19,12 +14,13 @@ export default theorem({
   when: 'eps < 1',
   symbols: { eps: '$\\epsilon$ sine of the largest angle', q: 'contraction factor of the gap' },
   claim: 'gap <= q^k * Delta',
+
+  source: ['nocedal2006, Section 3.2', 'liu1989'],
   provenance: {
     derived:
       'By the descent lemma, the line search gains at least (1 - eps^2) |∇f(x)|^2/(2 L). Apply the PL inequality.',
   },
 
-  testRanges: { T: '1..15' },
   proof: {
     assuming: ['mu <= L'],
     invariant: 'gap <= q^k*Delta',
@@ -37,6 +33,7 @@ export default theorem({
       'orthogonal-step': '1',
     },
   },
+
   tightness: { ratio: 0.9, on: rotatedDirection(0.3) },
   mutants: {
     '(1 - mu/L)^k * Delta': 'omits the factor cos^2(theta)',
@@ -53,6 +50,12 @@ export default theorem({
       reason: 'the assumed mu is 18 times the true one',
     },
   },
+  testRanges: { T: '1..15' },
+
+  notes:
+    'This is why quasi-Newton methods with uniformly bounded condition numbers, such as L-BFGS, converge ' +
+    'linearly. A direction with relative error eps makes an angle with sine at most eps.',
+  tier: 'core',
 });
 
 /** An isotropic quadratic, with the direction rotated as far as the error allows. */

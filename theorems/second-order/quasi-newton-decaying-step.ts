@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'On smooth strongly convex functions, with matrices $aI \\preceq H_k \\preceq bI$, $\\beta > ' +
     '\\frac{1}{2a\\mu}$ and gradients bounded along the run, the gap is $O(1/k)$',
-  notes:
-    'The correction is ours, and so is the reading of G as a maximum over the run. The gradients are exact ' +
-    'here, and stochastic in the source. The tests use the matrices with the eigenvalue b along the last step ' +
-    'and a on its complement.',
-  source: 'byrd2016, Theorem 3.2',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: boundedMatrixStep('beta/(k + 1)', '∇f(x)'),
@@ -24,9 +19,23 @@ export default theorem({
     G: 'largest gradient norm of the run so far [F/X]',
   },
   claim: 'gap <= max(L*(b*beta*G)^2/min(2*(2*a*mu*beta - 1), 1), Delta)/(k + 1)',
+
+  source: 'byrd2016, Theorem 3.2',
   provenance: {
     derived:
       'Let t = k + 1, q = 2 a mu beta and B = L (b beta G)^2/2, and let Q be the maximum in the claim. The descent lemma gives gap+ <= (1 - q/t) gap + B/t^2. If t >= q, then gap <= Q/t and B <= (q - 1) Q give gap+ <= (t - 1) Q/t^2 <= Q/(t + 1). Otherwise gap+ <= B/t^2 <= 2 B/(t + 1) <= Q/(t + 1).',
+  },
+
+  proofIdea:
+    'Step number $t$ multiplies the bound on the gap by $1 - 2a\\mu\\beta/t$, and adds a term of order $1/t^2$. The ' +
+    'usual induction works only while this factor is nonnegative. In the earlier steps the added term alone bounds ' +
+    'the gap, and the constant must cover it.',
+
+  mutants: {
+    'Delta/(k + 1)': {
+      counterexample: scalarQuadratic(2),
+      reason: 'omits the term of the gradients, although the first step can overshoot',
+    },
   },
   falseClaims: {
     'gap <= max(L*(b*beta*G)^2/(2*(2*a*mu*beta - 1)), Delta)/(k + 1)': {
@@ -53,19 +62,13 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'Step number $t$ multiplies the bound on the gap by $1 - 2a\\mu\\beta/t$, and adds a term of order $1/t^2$. The ' +
-    'usual induction works only while this factor is nonnegative. In the earlier steps the added term alone bounds ' +
-    'the gap, and the constant must cover it.',
-
-  testRanges: { T: '1..12', a: '[0.2, 1]', b: '[a, 5*a]', beta: '[0.51/(a*mu), 4/(a*mu)]' },
   examples: scalarQuadratic(2),
-  mutants: {
-    'Delta/(k + 1)': {
-      counterexample: scalarQuadratic(2),
-      reason: 'omits the term of the gradients, although the first step can overshoot',
-    },
-  },
+  testRanges: { T: '1..12', a: '[0.2, 1]', b: '[a, 5*a]', beta: '[0.51/(a*mu), 4/(a*mu)]' },
+
+  notes:
+    'The correction is ours, and so is the reading of G as a maximum over the run. The gradients are exact ' +
+    'here, and stochastic in the source. The tests use the matrices with the eigenvalue b along the last step ' +
+    'and a on its complement.',
 });
 
 function scalarQuadratic(beta: number) {

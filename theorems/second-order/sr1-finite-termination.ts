@@ -6,12 +6,9 @@ export default theorem({
   summary:
     'On a strongly convex quadratic in $n$ dimensions, SR1 with unit steps terminates within $n + 1$ ' +
     'iterations if its updates are well defined',
+
   setting:
     'Let SR1 take unit steps on a strongly convex quadratic of $n$ weights, with all updates defined until the end.',
-  notes:
-    'The minimizer is 0. From H_0 = I, which is above the inverse Hessian, a denominator is 0 only where u = 0 and no update is needed.',
-  source: ['fiacco1968', 'nocedal2006, Theorem 6.1'],
-
   parameters: { n: '1..6', B: '[-1.5, 1.5]^(n x n)', z: '[-3, 3]^n' },
   where: {
     A: "I + B'*B",
@@ -34,13 +31,15 @@ export default theorem({
     H: 'estimates of the inverse Hessian',
   },
   claim: 'x_{n+1} = 0',
-  provenance: { published: 'nocedal2006, Theorem 6.1' },
   scale: '|z|',
+
+  source: ['fiacco1968', 'nocedal2006, Theorem 6.1'],
+  provenance: { published: 'nocedal2006, Theorem 6.1' },
+
   proofIdea:
     'On a quadratic each update keeps the secant equations of all earlier steps. After $n$ independent steps the ' +
     'matrix is the inverse Hessian, and the next step is Newton’s.',
 
-  examples: on({ B: rows('1 0 0; 1 1.5 0; 0 1 0.5'), z: [1, 1.3, 0.7] }),
   mutants: { 'x_n = 0': 'claims termination after n iterations instead of n + 1' },
   without: {
     'the SR1 update': {
@@ -48,4 +47,8 @@ export default theorem({
       reason: 'BFGS with unit steps has no finite termination',
     },
   },
+  examples: on({ B: rows('1 0 0; 1 1.5 0; 0 1 0.5'), z: [1, 1.3, 0.7] }),
+
+  notes:
+    'The minimizer is 0. From H_0 = I, which is above the inverse Hessian, a denominator is 0 only where u = 0 and no update is needed.',
 });

@@ -19,9 +19,6 @@ export default theorem({
   summary:
     'For smooth convex components with a common minimizer, a stochastic line search gives the rate $O(1/k)$, and a ' +
     'linear rate under strong convexity, without knowing $L$',
-  notes:
-    'The source takes the longest step that passes the test, which is b = 1 in the bounds. The search ends by itself after m failures at most.',
-  source: 'vaswani2019painless, Theorems 1 and 2',
 
   assumes: ['finite-sum(n)', 'interpolation', 'convex@each', 'smooth(L)@each', 'minimizer'],
   method: stochasticLineSearch,
@@ -33,7 +30,6 @@ export default theorem({
     m: 'max(1, ceil(log(2*(1 - c)/h)/log(b)))',
     A: 'min(cap, 2*b*(1 - c)/L)',
   },
-  testRanges: { T: '1..3', c: '{0.5, 0.7, 0.9}', b: '[0.3, 0.7]', h: '[0.05, 20]' },
   symbols: {
     c: 'share of the slope that a step must gain',
     b: 'factor by which a step that fails is shortened',
@@ -44,12 +40,12 @@ export default theorem({
   },
   claims: {
     distance: {
+      assumes: ['mean-strongly-convex(mu)'],
       claim: 'E[distSquared] <= (1 - mu*A)^k*D^2',
       provenance: {
         derived:
           'By the descent lemma every t <= 2 (1 - c)/L passes the test, so the search ends with some t >= A that passes it. As x* minimizes f_i, c t |∇f_i(x)|^2 <= f_i(x) - f_i(x*). With mu_i-strong convexity, expanding the square gives |x+ - x*|^2 <= (1 - mu_i A) |x - x*|^2 - (2 - 1/c) A (f_i(x) - f_i(x*)). Drop the last term, and average over i.',
       },
-      assumes: ['mean-strongly-convex(mu)'],
       tightness: { ratio: 0.99, on: on(oneCurvedComponent, { b: 0.7, h: 0.05, T: 1 }) },
       mutants: {
         '(1 - mu*min(cap, 2*(1 - c)/L))^k*D^2': {
@@ -59,12 +55,12 @@ export default theorem({
       },
     },
     average: {
+      summary: 'needs no strong convexity',
       claim: 'E[avgGap] <= c*D^2/((2*c - 1)*A*k) when k >= 1 and c > 0.5',
       provenance: {
         derived:
           'Take the expectation of the last inequality in the derivation of the claim `distance`, with mu_i = 0. Sum over k steps, and use Jensen’s inequality.',
       },
-      summary: 'needs no strong convexity',
       mutants: {
         'c*D^2/(8*(2*c - 1)*A*k)': {
           counterexample: on(scalarQuadratics([1, 1]), { c: 0.9, b: 0.7, h: 0.1, T: 9 }),
@@ -73,14 +69,22 @@ export default theorem({
       },
     },
   },
+
+  source: 'vaswani2019painless, Theorems 1 and 2',
+
   proofIdea:
     'The test of the line search bounds the squared step by the excess loss of the example. By smoothness every ' +
     'step up to $2(1 - c)/L$ passes it, so the search ends at $A$ or above. All examples share the minimizer, so ' +
     'each step comes closer to it.',
+
   without: {
     interpolation: {
       counterexample: differentMinimizers,
       reason: 'the components have different minimizers, which leaves a noise floor',
     },
   },
+  testRanges: { T: '1..3', c: '{0.5, 0.7, 0.9}', b: '[0.3, 0.7]', h: '[0.05, 20]' },
+
+  notes:
+    'The source takes the longest step that passes the test, which is b = 1 in the bounds. The search ends by itself after m failures at most.',
 });

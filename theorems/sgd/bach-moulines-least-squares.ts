@@ -7,13 +7,11 @@ export default theorem({
   summary:
     'With the constant step size $\\frac{1}{4R^2}$, the average of $n$ iterates has an expected excess risk of at ' +
     'most $2(\\sigma\\sqrt{d} + R\\|\\theta_0 - \\theta^*\\|)^2/n$',
+
   setting:
     'Let SGD with the step size $\\gamma = q/R^2$, $q < 1$, see a fresh example of least squares at each step, and ' +
     'average $n$ iterates. Inputs have $d$ features and a length of at most $R$, and targets are linear in them but ' +
     'for independent noise of mean 0 and size $\\sigma$.',
-  notes: 'No strong convexity is needed. The solution is 0, and z is the initial point.',
-  source: 'bach2013, Theorem 1',
-
   parameters: {
     m: '1..inf',
     d: '1..inf',
@@ -23,8 +21,6 @@ export default theorem({
     n: '1..8',
     q: '(0, 1)',
   },
-  testRanges: { m: '1..3', d: '1..2', X: '[-2, 2]^(m x d)', z: '[-2, 2]^d', q: '[0.05, 0.9]' },
-  when: ['R > 0.1', '(2*m)^(n - 1) <= 128'],
   where: {
     R: 'max_j |X_j|',
     gamma: 'q/R^2',
@@ -35,6 +31,7 @@ export default theorem({
     'theta_{t+1}': 'theta_t - gamma*(<theta_t, x_t> - sigma*xi_t)*x_t',
     'f(w)': '|X*w|^2/(2*m)',
   },
+  when: ['R > 0.1', '(2*m)^(n - 1) <= 128'],
   symbols: {
     m: 'possible inputs',
     d: 'features',
@@ -52,7 +49,10 @@ export default theorem({
     f: 'risk above the least',
   },
   claim: 'E[f(1/n*sum_{t=0}^{n-1} theta_t)] <= (sigma*sqrt(d)/(1 - sqrt(gamma*R^2)) + |z|/sqrt(gamma))^2/(2*n)',
+
+  source: 'bach2013, Theorem 1',
   provenance: { published: 'bach2013, Theorem 1' },
+
   proofIdea:
     'Split the error into a bias term from the initial point and a variance term from the noise. For the average, ' +
     'the recursion with the mean Hessian telescopes. What the random Hessians add is expanded in a geometric series ' +
@@ -67,4 +67,7 @@ export default theorem({
       reason: 'claims the rate O(1/n^2)',
     },
   },
+  testRanges: { m: '1..3', d: '1..2', X: '[-2, 2]^(m x d)', z: '[-2, 2]^d', q: '[0.05, 0.9]' },
+
+  notes: 'No strong convexity is needed. The solution is 0, and z is the initial point.',
 });

@@ -9,16 +9,10 @@ export default theorem({
   summary:
     'Under the PL inequality and the strong growth condition with $\\rho = 1 + b$, SGD with batch size $B$ has the ' +
     'linear rate $1 - \\frac{\\mu}{L(1 + b/B)}$',
-  notes:
-    'The critical batch size is the noise scale b. Reducing the expected gap by the factor e takes at most kappa ' +
-    '(1 + b/B) steps and kappa (B + b) examples, which is the hyperbola of the source. An isotropic quadratic ' +
-    'attains the bound.',
-  source: ['mccandlish2018, for the trade-off', 'ma2018'],
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'strong-growth(rho)'],
   method: ['j = 1..B', 'x+ = x - eta*mean_j g_j(x)'],
   parameters: { B: '1..inf', eta: '1/(L*(1 + b/B))' },
-  testRanges: { T: '1..3', B: '1..4' },
   where: { b: 'rho - 1' },
   symbols: {
     B: 'examples in a batch [1]',
@@ -26,6 +20,9 @@ export default theorem({
     b: 'noise scale',
   },
   claim: 'E[gap] <= (1 - mu/(L*(1 + b/B)))^k*Delta',
+
+  source: ['mccandlish2018, for the trade-off', 'ma2018'],
+
   proofIdea:
     'The mean square of a batch’s gradient is at most $1 + b/B$ times the squared gradient. So the decrease in the ' +
     'descent lemma is a quadratic function of the step size, which this step size maximizes. By PL that is the ' +
@@ -41,4 +38,10 @@ export default theorem({
     '(1 - mu/L)^k*Delta': 'claims the rate of full-batch gradient descent',
     '(1 - mu/(L*(1 + b/B^2)))^k*Delta': 'claims a variance of order 1/B^2 instead of 1/B',
   },
+  testRanges: { T: '1..3', B: '1..4' },
+
+  notes:
+    'The critical batch size is the noise scale b. Reducing the expected gap by the factor e takes at most kappa ' +
+    '(1 + b/B) steps and kappa (B + b) examples, which is the hyperbola of the source. An isotropic quadratic ' +
+    'attains the bound.',
 });

@@ -9,20 +9,20 @@ export default theorem({
   summary:
     'For a convex function and stochastic gradients with a bounded moment of order $p \\in (1, 2]$, clipped SGD ' +
     'has a mean expected gap of $O(T^{(1 - p)/p})$',
-  notes: 'The step size and the clipping threshold depend on the horizon.',
-  source: 'zhang2020clipping',
 
   assumes: ['convex', 'constrained', 'lipschitz@set', 'feasible-radius(R)', 'unbiased', 'bounded-moment(p, G)'],
   method: clippedSgd,
   parameters: { eta: 'R/(G*T^(1/p))', tau: 'G*T^(1/p)' },
-  testRanges: { T: '1..30' },
   where: { bias: '(p - 1)^(p - 1)/p^p' },
   symbols: { tau: 'length at which samples are clipped [F/X]', bias: 'what clipping takes from the mean' },
   claim: 'E[meanGap] <= (1 + bias)*R*G*k^((1 - p)/p) when k == T',
+
+  source: 'zhang2020clipping',
   provenance: {
     derived:
       'By sgd/clipping-bias-and-second-moment, the clipped gradient has a second moment of at most G^p tau^(2 - p), and its mean is within bias G^p tau^(1 - p) of the gradient. Expand |x+ - x*|^2, use convexity and |x - x*| <= R, and sum: E[meanGap] <= R^2/(2 eta T) + eta G^p tau^(2 - p)/2 + bias R G^p tau^(1 - p). The three terms are 1/2, 1/2 and bias times R G T^((1 - p)/p).',
   },
+
   proofIdea:
     'Clipping at $\\tau$ leaves a mean square of at most $G^p \\tau^{2 - p}$, and a bias of the order ' +
     '$G^p \\tau^{1 - p}$. Put both into the proof for SGD. Step and threshold make the terms alike.',
@@ -35,4 +35,7 @@ export default theorem({
       reason: 'the noise is far above the assumed moment bound',
     },
   },
+  testRanges: { T: '1..30' },
+
+  notes: 'The step size and the clipping threshold depend on the horizon.',
 });

@@ -7,13 +7,11 @@ export default theorem({
   summary:
     'Clipping at $\\tau$ a vector with a finite moment of order $p$ gives a bias of $O(\\tau^{1 - p})$ and a ' +
     'second moment of $O(\\tau^{2 - p})$',
+
   setting:
     'Let a random vector with a finite moment of the power $p$ be clipped to norm $\\tau$. The left side is the ' +
     'bias.',
-  source: 'zhang2020clipping',
-
   parameters: { m: '1..inf', d: '1..inf', x: '(-inf, inf)^(m x d)', p: '(1, 2]', tau: '(0, inf)' },
-  testRanges: { m: '1..5', d: '1..2', x: '[-10, 10]^(m x d)', p: '{1.1, 1.5, 2}', tau: '[0.1, 20]' },
   where: { c_i: 'min(1, tau/|x_i|)', moment: 'mean_i |x_i|^p' },
   symbols: {
     x: 'values of a random vector, each as likely',
@@ -45,7 +43,12 @@ export default theorem({
       },
     },
   },
+
+  source: 'zhang2020clipping',
+
   proofIdea:
     'Clipping takes $\\|x\\| - \\tau$ from a long vector. Over $\\|x\\|^p$ that is largest at ' +
     '$\\|x\\| = p\\tau/(p - 1)$.',
+
+  testRanges: { m: '1..5', d: '1..2', x: '[-10, 10]^(m x d)', p: '{1.1, 1.5, 2}', tau: '[0.1, 20]' },
 });

@@ -9,11 +9,6 @@ export default theorem({
   summary:
     'If $\\mathbb{E}\\|g\\|^2 \\le G^2$, the average of the iterates weighted by the step sizes has an expected ' +
     'gap of at most $\\frac{D^2 + G^2 \\sum_j \\eta_j^2}{2 \\sum_j \\eta_j}$',
-  notes:
-    'The bound holds for all positive step sizes that are fixed in advance. The tests use polynomially decaying ' +
-    'step sizes with an oscillating factor.',
-  source: ['nemirovski2009, Section 2.2', 'nesterov2018, Section 3.2.3'],
-  tier: 'core',
 
   assumes: ['convex', 'lipschitz', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: stochasticGradientDescent({ eta: step }),
@@ -39,9 +34,9 @@ export default theorem({
       mutants: { 'D^2/(2*S1)': 'omits the term of the squared step sizes', '(D^2 + G^2*S2)/(4*S1)': 'half the bound' },
     },
     decaying: {
+      summary: 'step sizes D/(G sqrt(k + 1)) do not depend on the horizon',
       claim:
         'E[f((sum_{j<k} eta_j*x_j)/(sum_{j<k} eta_j)) - f*] <= G*D*(2 + log(k))/(4*(sqrt(k + 1) - 1)) when k >= 1 and c == 1 and q == 0.5 and b == 0',
-      summary: 'step sizes D/(G sqrt(k + 1)) do not depend on the horizon',
       provenance: {
         derived:
           'In the claim `average`, the sum of 1/j up to k is at most 1 + log(k), and the sum of 1/sqrt(j) is at least 2 (sqrt(k + 1) - 1).',
@@ -54,12 +49,13 @@ export default theorem({
       tightness: { ratio: 1, on: stepsToMinimizer(20) },
     },
   },
+
+  source: ['nemirovski2009, Section 2.2', 'nesterov2018, Section 3.2.3'],
+
   proofIdea:
     'By convexity a step lowers the mean squared distance by $2\\eta$ times the gap, up to $\\eta^2G^2$. Add up, ' +
     'and use Jensen’s inequality for the weighted mean.',
 
-  testRanges: { T: '1..12', c: '{1, 0.3, 3}', q: '{0.5, 0, 1}', b: '{0, 0.9}' },
-  examples: on(stepsToMinimizer(12), { c: 1, q: 0.5 }),
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noNoise({ sigma2: 0 }), { c: 1, q: 0.5, b: 0, T: 100 }),
@@ -70,6 +66,13 @@ export default theorem({
       reason: 'the bias exceeds the gradient norm, so the iterates drift away from the minimizer',
     },
   },
+  examples: on(stepsToMinimizer(12), { c: 1, q: 0.5 }),
+  testRanges: { T: '1..12', c: '{1, 0.3, 3}', q: '{0.5, 0, 1}', b: '{0, 0.9}' },
+
+  notes:
+    'The bound holds for all positive step sizes that are fixed in advance. The tests use polynomially decaying ' +
+    'step sizes with an oscillating factor.',
+  tier: 'core',
 });
 
 function absoluteValue() {

@@ -7,7 +7,6 @@ export default theorem({
     'On a quadratic, the best expected decrease of one SGD step with batch size $B$ is that of the exact gradient ' +
     'divided by $1 + B_{\\mathrm{noise}}/B$, where $B_{\\mathrm{noise}} = \\operatorname{tr}(H\\Sigma)/(g^\\top H ' +
     'g)$',
-  source: 'mccandlish2018, Section 2.2',
 
   setting:
     'Let SGD take one step on a quadratic with the Hessian $H$, where the gradient of one example has the mean $g$ ' +
@@ -47,18 +46,21 @@ export default theorem({
       mutants: { "|g|^4/(2*(g'*H*g + tr(H*Sigma)))": 'uses the bound for the batch size 1 at every batch size' },
     },
     any: {
-      claim: "E[f(0_d) - f(x)] = eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B)",
       summary: 'the expected decrease for every step size',
-      provenance: { published: 'mccandlish2018, equation (2.5)', versionRead: 'arXiv v1' },
+      claim: "E[f(0_d) - f(x)] = eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B)",
       scale: "eta*|g|^2 + eta^2*(g'*H*g + tr(H*Sigma))",
+      provenance: { published: 'mccandlish2018, equation (2.5)', versionRead: 'arXiv v1' },
       mutants: { "eta*|g|^2 - eta^2/2*(g'*H*g + tr(H*Sigma)/B^2)": 'claims a variance of order 1/B^2 instead of 1/B' },
     },
   },
+
+  source: 'mccandlish2018, Section 2.2',
 
   proofIdea:
     'On a quadratic the expansion to second order is exact. The noise has mean 0, so it enters only the square, ' +
     'with the covariance $\\Sigma/B$. The gain is thus a quadratic function of the step size, and the bound is its ' +
     'maximum.',
+
   without: {
     'independent examples': {
       where: { x: '-eta*mean_{b=1}^{B} G_{1 + mod(i_1 + b, n)}' },

@@ -10,14 +10,14 @@ export default theorem({
   summary:
     'If each epoch halves the step size and doubles the length, the expected gap after $k$ epochs is at most ' +
     '$\\frac{2G^2}{\\mu 2^k}$, which is $O(1/T)$ in the number of steps',
-  notes: 'After k epochs there were 4 (2^k - 1) steps.',
-  source: 'hazan2014',
 
   assumes: ['strongly-convex(mu)', 'constrained', 'unbiased', 'bounded-second-moment(G)'],
   method: epochSgd({ eta: '1/(mu*2^k)', m: '4*2^k' }),
-  testRanges: { T: '1..4' },
   claim: 'E[gap] <= 2*G^2/(mu*2^k) when k >= 1',
+
+  source: 'hazan2014',
   provenance: { published: 'hazan2014' },
+
   proofIdea:
     'An epoch leaves a gap of at most $D^2/(2\\eta T) + \\eta G^2/2$. By strong convexity $D^2$ is at most $2/\\mu$ ' +
     'times the gap before. With half the step for twice as long, both terms halve.',
@@ -33,4 +33,7 @@ export default theorem({
       reason: 'the assumed mu is 100 times the true one',
     },
   },
+  testRanges: { T: '1..4' },
+
+  notes: 'After k epochs there were 4 (2^k - 1) steps.',
 });

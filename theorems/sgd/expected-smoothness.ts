@@ -18,8 +18,6 @@ export default theorem({
   summary:
     'For a strongly convex finite sum and $\\eta \\le \\frac{1}{2L}$, $\\mathbb{E}\\|x_k - x^*\\|^2 \\le (1 - ' +
     '\\eta\\mu)^k D^2 + 2\\eta\\sigma_*^2/\\mu$',
-  notes: 'For small step sizes, the second claim doubles the rate and halves the noise floor.',
-  source: 'gower2019, Theorem 3.1',
 
   assumes: [
     'finite-sum(n)',
@@ -31,7 +29,6 @@ export default theorem({
   ],
   method: stochasticGradientDescent,
   parameters: { h: '(0, 1]', eta: 'h/(2*L)' },
-  testRanges: { T: '1..4' },
   where: { start: '(1 - eta*mu)^k*D^2', noise: '2*eta*sigma2/mu', pace: '2*mu*(1 - eta*L)' },
   symbols: {
     h: 'step size as a fraction of the largest admissible one',
@@ -65,8 +62,8 @@ export default theorem({
       },
     },
     sharper: {
-      claim: 'E[distSquared] <= (1 - eta*pace)^k*D^2 + 2*eta*sigma2/pace',
       summary: 'for short steps twice as fast, to half the floor',
+      claim: 'E[distSquared] <= (1 - eta*pace)^k*D^2 + 2*eta*sigma2/pace',
       proof: {
         assuming: ['mu < L'],
         invariant: '|x - x*|^2 - 2*eta*sigma2/pace <= (1 - eta*pace)^k*D^2',
@@ -82,6 +79,9 @@ export default theorem({
       mutants: { '(1 - eta*pace)^k*D^2 + eta*sigma2/(2*pace)': 'a quarter of the noise floor' },
     },
   },
+
+  source: 'gower2019, Theorem 3.1',
+
   without: {
     'expected-smoothness': {
       counterexample: on(twoQuadratics(1, 1, 0, 1), { h: 1, T: 20, L: 0.1 }),
@@ -92,4 +92,7 @@ export default theorem({
       reason: 'the assumed mu is ten times the true one',
     },
   },
+  testRanges: { T: '1..4' },
+
+  notes: 'For small step sizes, the second claim doubles the rate and halves the noise floor.',
 });

@@ -21,10 +21,6 @@ export default theorem({
   summary:
     'If components are sampled in proportion to their smoothness constants, SGD converges linearly to a noise ' +
     'floor for $\\eta < 1/\\bar{L}$, where $\\bar{L}$ is the mean constant',
-  notes:
-    'With uniform sampling this step size can diverge. sigma^2 is the variance of the reweighted gradients, which ' +
-    'flat components can make large; the source therefore mixes with uniform sampling.',
-  source: 'needell2014, Theorem 2.1, for the reweighted sum',
 
   assumes: [
     'finite-sum(n)',
@@ -36,16 +32,17 @@ export default theorem({
   ],
   method: importanceSampledSgd,
   parameters: { h: '(0, 1)', eta: 'h/L' },
-  testRanges: { T: '1..3' },
   where: { start: '(1 - 2*eta*mu*(1 - h))^k*D^2', noise: 'eta*sigma2/(mu*(1 - h))' },
   symbols: { start: 'term of the initial point', noise: 'noise floor' },
   claim: 'E[distSquared] <= start + noise',
+
+  source: 'needell2014, Theorem 2.1, for the reweighted sum',
   provenance: { published: 'needell2014, Theorem 2.1' },
+
   proofIdea:
     'An example drawn in proportion to its curvature is divided by it, so all have the mean curvature. Expand the ' +
     'squared distance: cocoercivity bounds the squared step by the progress and the noise at the minimizer.',
 
-  examples: oneLargeCurvature([0, 0, 0], 1, 0.5, 4),
   mutants: {
     start: { counterexample: oneLargeCurvature([1, 0, 0], 0, 0.3, 4), reason: 'omits the noise floor' },
     'start + noise/4': {
@@ -60,4 +57,10 @@ export default theorem({
       reason: 'with uniform sampling, steps on the component of largest curvature overshoot',
     },
   },
+  examples: oneLargeCurvature([0, 0, 0], 1, 0.5, 4),
+  testRanges: { T: '1..3' },
+
+  notes:
+    'With uniform sampling this step size can diverge. sigma^2 is the variance of the reweighted gradients, which ' +
+    'flat components can make large; the source therefore mixes with uniform sampling.',
 });

@@ -12,10 +12,6 @@ export default theorem({
   summary:
     'With batch size $b$, SGD has the linear rate $1 - \\mu/L_b$ with $L_b = (L_{\\max} + (b - 1)L)/b$, which ' +
     'saturates beyond $b = L_{\\max}/L$',
-  notes:
-    'The best step, h = 1, leaves 1 - mu/Lb. That gain grows about like the batch up to the size Li/L, and by a ' +
-    'factor 2 at most beyond it.',
-  source: 'ma2018, Theorem 1',
 
   assumes: [
     'finite-sum(n)',
@@ -29,10 +25,12 @@ export default theorem({
   ],
   method: minibatchSgd({ M: '1' }),
   parameters: { h: '(0, 2)', b: '1..3', eta: 'h/Lb' },
-  testRanges: { T: '1..2' },
   where: { Lb: '(Li + (b - 1)*L)/b' },
   symbols: { h: 'step size in units of the best one', b: 'size of the batch', Lb: 'curvature that a batch can have' },
   claim: 'E[distSquared] <= (1 - eta*mu*(2 - h))^k*D^2',
+
+  source: 'ma2018, Theorem 1',
+
   proofIdea:
     'Every component has the gradient 0 at $x^\\star$. So by cocoercivity the second moment of the batch gradient ' +
     'is at most a multiple of $\\langle\\nabla f(x), x - x^\\star\\rangle$, and the multiple is the curvature of a ' +
@@ -98,4 +96,9 @@ export default theorem({
       reason: 'the components have different minimizers, which leaves a noise floor',
     },
   },
+  testRanges: { T: '1..2' },
+
+  notes:
+    'The best step, h = 1, leaves 1 - mu/Lb. That gain grows about like the batch up to the size Li/L, and by a ' +
+    'factor 2 at most beyond it.',
 });

@@ -7,20 +7,19 @@ export default theorem({
   summary:
     'On a bounded domain with $\\mathbb{E}\\|g\\|^2 \\le G^2$, projected SGD with step sizes of order ' +
     '$1/\\sqrt{k}$ satisfies $\\mathbb{E}[f(x_k) - f^*] = O(\\log k/\\sqrt{k})$',
-  source: 'shamir2013, Theorem 2',
-  tier: 'core',
 
   assumes: ['convex', 'lipschitz(G)@set', 'constrained', 'bounded-set(diam)', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd({ eta: 'c*diam/(G*sqrt(k + 1))' }),
   parameters: { c: '(0, inf)' },
   claim: 'E[gap] <= diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1) when k >= 1',
+
+  source: 'shamir2013, Theorem 2',
   provenance: { published: 'shamir2013, Theorem 2' },
+
   proofIdea:
     'Use the usual bound with an earlier iterate instead of the minimizer. It shows that the mean of the last $j$ ' +
     'losses is little above that of the last $j + 1$. These differences add up to a harmonic sum.',
 
-  testRanges: { T: '1..20', c: '[0.1, 10]' },
-  examples: on(absoluteValue(1), noiseless(), { c: 1, T: 1500 }),
   tightness: { ratio: 0.1, on: on(absoluteValue(1), noiseless(), { c: 1, T: 1 }) },
   mutants: {
     '0.1*diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1)': 'a tenth of the bound',
@@ -35,6 +34,10 @@ export default theorem({
       reason: 'the gradients are 100 times the assumed bound',
     },
   },
+  examples: on(absoluteValue(1), noiseless(), { c: 1, T: 1500 }),
+  testRanges: { T: '1..20', c: '[0.1, 10]' },
+
+  tier: 'core',
 });
 
 function absoluteValue(start: number) {

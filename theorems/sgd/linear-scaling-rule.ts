@@ -6,11 +6,6 @@ export default theorem({
   summary:
     'On a quadratic with curvature $h$, SGD with batch size $B$ has the stationary variance $\\frac{\\eta}{B h (2 ' +
     '- \\eta h)}$, which for small $\\eta h$ depends only on $\\eta/B$',
-  notes:
-    'The source proposes the rule as a heuristic and states no theorem. The claims make it exact on a quadratic, ' +
-    'where the gradient of one example has noise of variance 1.',
-  source: 'goyal2017, for the rule',
-  tier: 'core',
 
   assumes: ['isotropic(h)'],
   method: ['i = 1..B', 'j = 1..M', 'x+ = x - eta*mean_i g_i(x)', 'y+ = y - c*eta*mean_j g_j(y)', 'y0 = x0'],
@@ -51,10 +46,18 @@ export default theorem({
       },
     },
   },
+
+  source: 'goyal2017, for the rule',
+
   proofIdea: 'A step turns the variance $V$ into $(1 - \\eta h)^2 V + \\eta^2/B$. At rest that is $V$ again.',
 
-  testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },
   examples: tripledBatch(),
+  testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },
+
+  notes:
+    'The source proposes the rule as a heuristic and states no theorem. The claims make it exact on a quadratic, ' +
+    'where the gradient of one example has noise of variance 1.',
+  tier: 'core',
 });
 
 function tripledBatch() {

@@ -6,13 +6,11 @@ export default theorem({
   summary:
     'The mean of $B$ of $n$ gradients has the variance $\\sigma^2/B$ with replacement, and $\\frac{\\sigma^2}{B} ' +
     '\\frac{n - B}{n - 1}$ without',
-  setting: 'Let a batch average the gradients of $B$ examples, drawn independently.',
-  source: 'cochran1977',
 
+  setting: 'Let a batch average the gradients of $B$ examples, drawn independently.',
   parameters: { n: '2..inf', d: '1..inf', g: '(-inf, inf)^(n x d)', B: '1..3' },
-  testRanges: { n: '2..4', d: '1..3', g: '[-3, 3]^(n x d)' },
-  when: ['B <= n', 'n^B <= 27'],
   where: { mu: 'mean_j g_j', sigma2: 'mean_j |g_j - mu|^2', i_b: '~ 1..n', p: '~ permutation^n' },
+  when: ['B <= n', 'n^B <= 27'],
   symbols: {
     g: 'gradients of the examples',
     mu: '$\\mu$ their mean',
@@ -21,7 +19,6 @@ export default theorem({
     i: 'examples drawn with replacement',
     p: 'examples drawn without',
   },
-  scale: '1',
   claims: {
     withReplacement: {
       claim: 'E[|mean_{b=1}^{B} g_{i_b} - mu|^2] = sigma2/B',
@@ -43,8 +40,14 @@ export default theorem({
       },
     },
   },
+  scale: '1',
+
+  source: 'cochran1977',
+
   proofIdea:
     'Errors of independent examples have mean 0, so their mixed products vanish. The remainder is $B$ equal terms ' +
     'over $B^2$.',
+
   examples: on({ g: rows('3; 0; 1; -1'), B: 2 }),
+  testRanges: { n: '2..4', d: '1..3', g: '[-3, 3]^(n x d)' },
 });

@@ -19,7 +19,6 @@ export default theorem({
   summary:
     'For convex $L$-smooth components and $\\eta < 1/L$, SGD converges linearly to a mean squared distance of at ' +
     'most $\\frac{\\eta\\sigma_*^2}{\\mu(1 - \\eta L)}$, where $\\sigma_*^2$ is the variance at the minimizer',
-  source: 'needell2014, Theorem 2.1',
 
   assumes: [
     'finite-sum(n)',
@@ -32,11 +31,13 @@ export default theorem({
   ],
   method: stochasticGradientDescent,
   parameters: { h: '(0, 1)', eta: 'h/L' },
-  testRanges: { T: '1..4' },
   where: { start: '(1 - 2*eta*mu*(1 - h))^k*D^2', noise: 'eta*sigma2/(mu*(1 - h))' },
   symbols: { start: 'term of the initial point', noise: 'noise floor' },
   claim: 'E[distSquared] <= start + noise',
+
+  source: 'needell2014, Theorem 2.1',
   provenance: { published: 'needell2014, Theorem 2.1' },
+
   proof: {
     assuming: ['mu < L'],
     invariant: '|x - x*|^2 - noise <= start',
@@ -50,7 +51,6 @@ export default theorem({
     },
   },
 
-  examples: scalarQuadratics([1, 0.1], 0, 0.05, 12),
   mutants: {
     start: 'omits the noise floor',
     '(1 - 2*eta*mu*(1 - h))^(2*k)*D^2 + noise': {
@@ -68,4 +68,6 @@ export default theorem({
       reason: 'the variance at the minimizer is larger than assumed',
     },
   },
+  examples: scalarQuadratics([1, 0.1], 0, 0.05, 12),
+  testRanges: { T: '1..4' },
 });

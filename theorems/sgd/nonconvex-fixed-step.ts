@@ -8,13 +8,12 @@ export default theorem({
     'With variance at most $\\sigma^2$ and $\\eta \\le 1/L$, the mean squared gradient norm of SGD is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + L\\eta\\sigma^2$ in expectation, which is $O(1/\\sqrt{T})$ for $\\eta \\propto ' +
     '1/\\sqrt{T}$',
-  source: 'ghadimi2013, Theorem 2.1 and Corollary 2.2',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
   parameters: { h: '(0, 2)', c: '(0, inf)', eta: 'min(h/L, c*sqrt(2*Delta/(L*sigma2*T)))' },
-  when: 'Delta > 0',
   where: ['start = 2*Delta / (eta*k*(2 - L*eta))', 'noise = L*eta*sigma2 / (2 - L*eta)'],
+  when: 'Delta > 0',
   symbols: {
     h: 'upper limit of the step size, in units of 1/L',
     c: 'step size divided by the optimal one for the noise level',
@@ -83,6 +82,8 @@ export default theorem({
       },
     },
   },
+
+  source: 'ghadimi2013, Theorem 2.1 and Corollary 2.2',
 
   without: {
     'bounded-variance': {

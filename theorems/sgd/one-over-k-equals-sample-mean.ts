@@ -9,15 +9,15 @@ export default theorem({
   summary:
     'On a quadratic with curvature $h$, step sizes $\\frac{1}{h(k + 1)}$ give $\\mathbb{E}\\|x_k - x^*\\|^2 = ' +
     '\\frac{\\sigma^2}{h^2 k}$ from every initial point',
-  notes: 'The first step reaches the minimizer up to its noise.',
-  source: ['robbins1951', 'folklore'],
 
   assumes: ['isotropic(h)', 'minimizer', 'unbiased', 'additive-noise(sigma2)'],
   method: stochasticGradientDescent({ eta: '1/(h*(k + 1))' }),
   claim: 'E[distSquared] = sigma2/(h^2*k) when k >= 1',
+
+  source: ['robbins1951', 'folklore'],
+
   proof: { invariant: 'k^2*|x - x*|^2 = k*sigma2/h^2', conclusion: { scale: 'k^2' } },
 
-  examples: noisyQuadratic,
   mutants: {
     'sigma2/(h^2*(k + 1))': 'uses the variance of the mean of k + 1 samples',
     'sigma2/(h^2*k^2)': 'claims the rate O(1/k^2)',
@@ -28,4 +28,7 @@ export default theorem({
       reason: 'the assumed curvature is four times the true one, so the step sizes are too small',
     },
   },
+  examples: noisyQuadratic,
+
+  notes: 'The first step reaches the minimizer up to its noise.',
 });

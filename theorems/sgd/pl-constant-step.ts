@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'Under the PL inequality with variance at most $\\sigma^2$, SGD with a constant $\\eta \\le 1/L$ converges at ' +
     'the rate $(1 - \\eta\\mu)^k$ to an expected gap of at most $\\frac{\\eta L \\sigma^2}{2\\mu}$',
-  notes:
-    'The first claim is the bound of Bottou, Curtis and Nocedal, who assume strong convexity and use only the PL ' +
-    'inequality. The second is the bound of Karimi et al., who assume E|g_k|^2 <= C2. No such constant exists on ' +
-    'the whole space, so C2 is a bound along the run, which the last claim confirms.',
-  source: ['bottou2018, Theorem 4.6', 'karimi2016, Theorem 4'],
-  tier: 'core',
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
@@ -74,8 +68,8 @@ export default theorem({
       },
     },
     secondMoment: {
-      claim: 'E[gap] <= (1 - 2*mu*eta)^k*Delta + floor when 2*mu*eta < 1',
       summary: 'the bound of Karimi et al.',
+      claim: 'E[gap] <= (1 - 2*mu*eta)^k*Delta + floor when 2*mu*eta < 1',
       provenance: { published: 'karimi2016, Theorem 4' },
       proof: {
         each: ['4*mu <= L'],
@@ -115,8 +109,8 @@ export default theorem({
       },
     },
     gradients: {
-      claim: 'E[gradSquared] <= C2 - sigma2 when mu <= L',
       summary: 'the second moment of the stochastic gradient is at most C2',
+      claim: 'E[gradSquared] <= C2 - sigma2 when mu <= L',
       proof: {
         invariant: 'gap <= (C2 - sigma2)/(2*L)',
         start: { Delta: '1' },
@@ -132,7 +126,8 @@ export default theorem({
     },
   },
 
-  examples: on(noiselessQuadratic(1), { eta: 0.1, T: 40 }),
+  source: ['bottou2018, Theorem 4.6', 'karimi2016, Theorem 4'],
+
   without: {
     pl: {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { eta: 0.2, T: 60, mu: 0.5 }),
@@ -143,6 +138,13 @@ export default theorem({
       reason: 'the curvature is ten times the assumed L',
     },
   },
+  examples: on(noiselessQuadratic(1), { eta: 0.1, T: 40 }),
+
+  notes:
+    'The first claim is the bound of Bottou, Curtis and Nocedal, who assume strong convexity and use only the PL ' +
+    'inequality. The second is the bound of Karimi et al., who assume E|g_k|^2 <= C2. No such constant exists on ' +
+    'the whole space, so C2 is a bound along the run, which the last claim confirms.',
+  tier: 'core',
 });
 
 function noiselessQuadratic(start: number) {

@@ -8,17 +8,18 @@ export default theorem({
   summary:
     'For convex $G$-Lipschitz components whose values at the minimizer are known, the average iterate has an ' +
     'expected gap of at most $G D/\\sqrt{k}$',
-  notes:
-    'The step size is (f_i(x) - f_i(x*))/|g_i|^2, or 0 where that is negative. With a lower loss to aim at there is a floor.',
-  source: 'garrigos2023',
+
   assumes: ['finite-sum(n)', 'convex@each', 'lipschitz(G)@each', 'minimizer'],
   method: polyakWithTarget('f_i(x*)'),
-  testRanges: { T: '1..12' },
   claim: 'E[avgGap] <= G*D/sqrt(k) when k >= 1',
+
+  source: 'garrigos2023',
   provenance: { published: 'garrigos2023' },
+
   proofIdea:
     'A step lowers the squared distance by the squared excess of the example over its squared gradient. On average ' +
     'that is at least the squared gap over $G^2$. Add up over the steps.',
+
   tightness: { ratio: 1, on: on(absoluteDeviations({ rows: [[1]], minimizer: [0], start: [1] }), { T: 1 }) },
   mutants: { 'G*D/sqrt(2*k)': 'claims the bound of iteration 2k' },
   without: {
@@ -28,4 +29,8 @@ export default theorem({
       reason: 'a target far below the optimal loss makes the steps too large',
     },
   },
+  testRanges: { T: '1..12' },
+
+  notes:
+    'The step size is (f_i(x) - f_i(x*))/|g_i|^2, or 0 where that is negative. With a lower loss to aim at there is a floor.',
 });

@@ -8,11 +8,6 @@ export default theorem({
   title: 'Polyak-Ruppert averaging, strongly convex',
   summary:
     'With a Lipschitz Hessian, the average iterate of SGD satisfies $\\mathbb{E}\\|\\bar{x}_k - x^*\\| \\le \\frac{\\sigma}{\\mu\\sqrt{k}} + O(\\frac{1}{\\eta k} + \\eta)$',
-  notes:
-    'The leading term does not depend on the step size. Moulines and Bach bound the root mean square error for ' +
-    'decreasing step sizes, with the leading constant of the Cramér-Rao bound. This is a simpler variant of their ' +
-    'argument for a constant step size. The terms in D decay only like 1/(eta k).',
-  source: ['polyak1992', 'moulines2011'],
 
   assumes: [
     'strongly-convex(mu)',
@@ -24,17 +19,19 @@ export default theorem({
   ],
   method: stochasticGradientDescent,
   parameters: { h: '(0, 1]', eta: 'h/L' },
-  testRanges: { T: '1..16' },
   where: {
     transient: '(2*D + sqrt(eta*sigma2/mu))/(eta*mu*k)',
     bias: 'M/(2*mu)*(D^2/(eta*mu*k) + eta*sigma2/mu)',
   },
   symbols: { transient: 'term of the first and the last iterate', bias: 'term of the change of the Hessian' },
   claim: 'E[|mean_{j<k} x_j - x*|] <= sqrt(sigma2/k)/mu + transient + bias when k >= 1',
+
+  source: ['polyak1992', 'moulines2011'],
   provenance: {
     derived:
       'With the Hessian H at x*, the mean of H (x_j - x*) equals (x_0 - x_k)/(eta k), minus the mean noise, minus a mean of remainders of norm at most M/2 |x_j - x*|^2. The mean noise has a second moment of at most sigma^2/k, and E|x_j - x*|^2 <= (1 - eta mu)^j D^2 + eta sigma^2/mu by sgd/strongly-convex-additive-noise. Multiply by the inverse of H.',
   },
+
   proofIdea:
     'Near the minimizer the gradient is the Hessian times the error. The mean of the stochastic gradients ' +
     'telescopes to $(x_0 - x_k)/(\\eta k)$. So the Hessian times the mean error is, up to small terms, the mean of ' +
@@ -48,4 +45,10 @@ export default theorem({
     },
     'sqrt(sigma2/k)/mu + bias': 'omits the transient term',
   },
+  testRanges: { T: '1..16' },
+
+  notes:
+    'The leading term does not depend on the step size. Moulines and Bach bound the root mean square error for ' +
+    'decreasing step sizes, with the leading constant of the Cramér-Rao bound. This is a simpler variant of their ' +
+    'argument for a constant step size. The terms in D decay only like 1/(eta k).',
 });

@@ -8,14 +8,10 @@ export default theorem({
   summary:
     'For every stable step size, the expected gap of the average of $k$ iterates is ' +
     '$\\frac{\\operatorname{tr}(H^{-1} C)}{2k} + O(1/k^2)$',
+
   setting:
     'Let SGD with a constant step run on a quadratic, with independent noise of mean 0 and covariance $C$ in each ' +
     'gradient, and average its iterates.',
-  notes:
-    'The Hessian H is positive definite, the noise has the covariance C, and the minimizer is 0. The leading term ' +
-    'is the error of the empirical minimizer of k samples.',
-  source: 'polyak1992',
-
   parameters: {
     d: '1..inf',
     A: '(-inf, inf)^(d x d)',
@@ -24,8 +20,6 @@ export default theorem({
     eta: '(0, inf)',
     k: '1..7',
   },
-  testRanges: { d: '1..3', A: '[-0.7, 0.7]^(d x d)', B: '[-1, 1]^(d x d)', z: '[-2, 2]^d', eta: '[0.05, 1.9]' },
-  when: ['sigmaMin(A) > 0.1', '(k - 1)*d <= 6'],
   where: {
     H: "A*A'",
     C: "B*B'",
@@ -37,6 +31,7 @@ export default theorem({
     S: "z'*(I - M^k)^2*H^-1*z/(2*eta^2*k^2)",
     N: 'sum_{t=0}^{k-1} tr((I - M^t)^2*H^-1*C)/(2*k^2)',
   },
+  when: ['sigmaMin(A) > 0.1', '(k - 1)*d <= 6'],
   symbols: {
     d: 'weights',
     k: 'iterates in the average',
@@ -54,15 +49,17 @@ export default theorem({
     N: 'what the noise adds',
   },
   claim: 'E[f(1/k*sum_{t=0}^{k-1} x_t)] = S + N',
+
+  source: 'polyak1992',
   provenance: {
     derived:
       'The sum of M^j over j < t is (I - M^t) H^(-1)/eta. So the sum of the k iterates is (I - M^k) H^(-1) z/eta, minus the sum of (I - M^t) H^(-1) B xi_{k-1-t} over t < k. The xi are independent with the mean 0 and the covariance I, so the mixed terms of the quadratic f vanish in expectation. As M and H commute, the other terms are S and N.',
   },
+
   proofIdea:
     'Each iterate is linear in the initial point and in the noise, and so is their mean. A noise enters it by a ' +
     'geometric sum that tends to $H^{-1}$, whatever the step.',
 
-  examples: planarQuadratic,
   mutants: {
     'S + tr(H^-1*C)/(2*k)': 'uses the asymptotic noise term at every iteration',
     'S + eta*tr(C)/(2*k)': 'claims a noise term proportional to the step size',
@@ -75,4 +72,10 @@ export default theorem({
       reason: 'the same error in each step does not average out',
     },
   },
+  examples: planarQuadratic,
+  testRanges: { d: '1..3', A: '[-0.7, 0.7]^(d x d)', B: '[-1, 1]^(d x d)', z: '[-2, 2]^d', eta: '[0.05, 1.9]' },
+
+  notes:
+    'The Hessian H is positive definite, the noise has the covariance C, and the minimizer is 0. The leading term ' +
+    'is the error of the empirical minimizer of k samples.',
 });

@@ -15,16 +15,16 @@ export default theorem({
   summary:
     'For $\\eta \\le \\frac{1}{\\sqrt{2} L n}$, the mean expected gap after $k$ epochs is at most ' +
     '$\\frac{D^2}{2\\eta n k} + \\frac{\\eta^2 L n \\sigma_*^2}{4}$',
-  notes: 'k counts epochs; the gap at the mean of their ends is no larger.',
-  source: 'mishchenko2020, Theorem 3',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
   method: randomReshuffling,
   parameters: { h: '(0, 1]', eta: 'h/(sqrt(2)*L*n)' },
-  testRanges: { T: '1..3' },
   symbols: { h: 'step size as a fraction of the largest admissible one' },
   claim: 'E[mean_{j<k} (f(x_{j+1}) - f*)] <= D^2/(2*eta*n*k) + eta^2*L*n*sigma2/4 when k >= 1',
+
+  source: 'mishchenko2020, Theorem 3',
   provenance: { published: 'mishchenko2020, Theorem 3' },
+
   proofIdea:
     'An epoch sees each example once, so it is a long gradient step, with gradients taken a little off. By how much ' +
     'depends on partial sums of the gradients at the minimizer. Drawn without replacement, these have a variance of ' +
@@ -45,4 +45,7 @@ export default theorem({
       reason: 'with a step size above 2/L, the iterates diverge',
     },
   },
+  testRanges: { T: '1..3' },
+
+  notes: 'k counts epochs; the gap at the mean of their ends is no larger.',
 });

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'For $\\mu$-strongly convex, $L$-smooth components and $\\eta \\le 1/L$, random reshuffling converges linearly ' +
     'to a mean squared distance of at most $\\frac{\\eta^2 L n \\sigma_*^2}{2\\mu}$',
-  notes:
-    'k counts epochs. The noise floor of SGD with replacement is about eta sigma^2/mu, so this bound is smaller ' +
-    'only for step sizes below about 1/(n L).',
-  source: 'mishchenko2020, Theorem 1 and Proposition 1',
-  tier: 'core',
 
   assumes: [
     'finite-sum(n)',
@@ -24,15 +19,16 @@ export default theorem({
   where: ['0 < eta <= 1/L', 'start = (1 - eta*mu)^(n*k)*D^2', 'noise = eta^2*L*n*sigma2/(2*mu)'],
   symbols: { start: 'term of the initial point', noise: 'noise floor' },
   claim: 'E[distSquared] <= start + noise',
+
+  source: 'mishchenko2020, Theorem 1 and Proposition 1',
   provenance: { published: 'mishchenko2020, Theorem 1 and Proposition 1' },
+
   proofIdea:
     'Compare the run not with the minimizer, but with the path that the gradients at the minimizer would make in ' +
     'this order. That path returns after each epoch, and strays by the order $\\eta\\sqrt{n}\\,\\sigma$. Each step ' +
     'contracts towards it.',
 
-  testRanges: { T: '1..3' },
   tightness: { ratio: 1, on: differentMinimizers() },
-  examples: on(scalarQuadratics([1, 1], [1, 0], 4), { eta: '0.25/L', T: 3 }),
   mutants: {
     start: 'omits the error floor',
     'start + noise/n': 'omits the factor n from the noise floor',
@@ -52,6 +48,13 @@ export default theorem({
       reason: 'the assumed mu is ten times the true one',
     },
   },
+  examples: on(scalarQuadratics([1, 1], [1, 0], 4), { eta: '0.25/L', T: 3 }),
+  testRanges: { T: '1..3' },
+
+  notes:
+    'k counts epochs. The noise floor of SGD with replacement is about eta sigma^2/mu, so this bound is smaller ' +
+    'only for step sizes below about 1/(n L).',
+  tier: 'core',
 });
 
 function scalarQuadratics(curvatures: number[], tilts: number[], start: number) {

@@ -9,24 +9,21 @@ export default theorem({
   summary:
     'Along directions of curvature $-b$, the mean squared distance of SGD from the saddle point grows like $(1 + ' +
     '\\eta b)^{2k}$',
-  notes:
-    'There f is -b/2 ||x||^2. Even from the top, the mean squared distance reaches R^2 after about log(R/(eta sigma))/(eta b) steps ' +
-    'at most, if these are short.',
-  source: 'jin2017',
 
   assumes: ['falling(b)', 'unbiased', 'additive-noise(sigma2)'],
   method: stochasticGradientDescent,
   parameters: { q: '(0, inf)', eta: 'q/b' },
-  testRanges: { q: '[0.01, 2]' },
   where: { growth: '(1 + q)^(2*k)' },
   symbols: { q: 'step size times curvature', growth: '$r$ what the steps make of a square' },
   claim: 'E[normSquared] = growth*normSquared0 + eta^2*sigma2*(growth - 1)/((1 + q)^2 - 1)',
+
+  source: 'jin2017',
+
   proof: {
     invariant: '|x|^2 + eta^2*sigma2/((1 + q)^2 - 1) = growth*(|x0|^2 + eta^2*sigma2/((1 + q)^2 - 1))',
     step: { invariant: '(1 + q)^2' },
   },
 
-  examples: on(atMaximum, gaussian({ sigma2: 1 }), { q: 0.5, T: 6 }),
   mutants: {
     'growth*normSquared0 + eta^2*sigma2*(growth - 1)/(2*q)':
       'replaces (1 + q)^2 - 1 by its small-step approximation 2q',
@@ -38,4 +35,10 @@ export default theorem({
       reason: 'without noise, the iterate stays at the stationary point',
     },
   },
+  examples: on(atMaximum, gaussian({ sigma2: 1 }), { q: 0.5, T: 6 }),
+  testRanges: { q: '[0.01, 2]' },
+
+  notes:
+    'There f is -b/2 ||x||^2. Even from the top, the mean squared distance reaches R^2 after about log(R/(eta sigma))/(eta b) steps ' +
+    'at most, if these are short.',
 });

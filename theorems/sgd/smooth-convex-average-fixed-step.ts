@@ -8,11 +8,6 @@ export default theorem({
     'With variance at most $\\sigma^2$ and $\\eta \\le 1/L$, SGD has a mean expected gap of at most ' +
     '$\\frac{D^2}{2\\eta k} + \\frac{\\eta\\sigma^2}{2}$, which is $\\frac{L D^2}{2T} + ' +
     '\\frac{D\\sigma}{\\sqrt{T}}$ at the best step size',
-  notes:
-    'By convexity the bounds also hold at the average iterate. Lan proves this rate for mirror descent, with ' +
-    'larger constants and step sizes up to 1/(2L).',
-  source: 'lan2012',
-  tier: 'core',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
@@ -21,8 +16,8 @@ export default theorem({
   symbols: { c: 'step size divided by the optimal one for the noise level' },
   claims: {
     short: {
-      claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 when k >= 1 and eta*L <= 1',
       summary: 'for step sizes up to 1/L',
+      claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 when k >= 1 and eta*L <= 1',
       provenance: { derived: 'See the proof. The source has larger constants.' },
       proof: {
         each: ['sigma2 > 0'],
@@ -37,8 +32,8 @@ export default theorem({
       },
     },
     long: {
-      claim: 'E[meanGap] <= D^2/(2*eta*(2 - eta*L)*k) + eta*sigma2/(2*(2 - eta*L)) when k >= 1 and eta*L >= 1',
       summary: 'for step sizes between 1/L and 2/L',
+      claim: 'E[meanGap] <= D^2/(2*eta*(2 - eta*L)*k) + eta*sigma2/(2*(2 - eta*L)) when k >= 1 and eta*L >= 1',
       proof: [
         { when: 'h < 1', each: ['sigma2 > 0'] },
         {
@@ -67,7 +62,8 @@ export default theorem({
     },
   },
 
-  testRanges: { T: '1..24', c: '[0.1, 1000]' },
+  source: 'lan2012',
+
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), noiseless(), { h: 1, c: 1000, T: 100 }),
@@ -78,6 +74,12 @@ export default theorem({
       reason: 'the variance is ten times the assumed one',
     },
   },
+  testRanges: { T: '1..24', c: '[0.1, 1000]' },
+
+  notes:
+    'By convexity the bounds also hold at the average iterate. Lan proves this rate for mirror descent, with ' +
+    'larger constants and step sizes up to 1/(2L).',
+  tier: 'core',
 });
 
 function scalarQuadratic() {

@@ -17,12 +17,10 @@ export default theorem({
   summary:
     'On a smooth finite sum, SPS converges to a neighborhood of the minimizer without knowing $L$: linearly under ' +
     'strong convexity, and at the rate $O(1/k)$ under convexity',
-  source: 'loizou2021, Theorems 3.1 and 3.4',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'component-minima(S)'],
   method: stochasticPolyak,
   parameters: { c: '[0.5, inf)', h: '(0, inf)', cap: 'h/L' },
-  testRanges: { T: '1..3', c: '{0.5, 0.75, 1}', h: '[0.05, 20]' },
   where: { A: 'min(1/(2*c*L), cap)', noise: '2*cap*S/A' },
   symbols: {
     c: 'caution: longer steps for a smaller one',
@@ -33,9 +31,9 @@ export default theorem({
   },
   claims: {
     distance: {
+      assumes: ['strongly-convex(mu)'],
       claim: 'E[distSquared] <= (1 - mu*A)^k*D^2 + noise/mu',
       provenance: { published: 'loizou2021, Theorems 3.1 and 3.4' },
-      assumes: ['strongly-convex(mu)'],
       tightness: { ratio: 1, on: differentMinimizers },
       mutants: {
         '(1 - mu*A)^k*D^2': 'omits the noise floor',
@@ -43,20 +41,25 @@ export default theorem({
       },
     },
     average: {
+      summary: 'needs no strong convexity',
       claim: 'E[avgGap] <= c/(2*c - 1)*(D^2/(A*k) + noise) when k >= 1 and c > 0.5',
       provenance: { published: 'loizou2021, Theorems 3.1 and 3.4' },
-      summary: 'needs no strong convexity',
       mutants: { 'D^2/(8*A*k)': 'omits the noise floor, and replaces the factor c/(2c - 1) by 1/8' },
     },
   },
+
+  source: 'loizou2021, Theorems 3.1 and 3.4',
+
   proofIdea:
     'Polyak’s step makes the squared step a multiple of the example’s excess loss, and smoothness keeps it above ' +
     '$1/(2cL)$, or at its cap. So the distance contracts, up to what the examples’ least losses are below theirs at ' +
     'the minimizer.',
+
   without: {
     'component-minima': {
       counterexample: on(differentMinimizers, { S: 0.1 }),
       reason: 'the interpolation error S is larger than assumed',
     },
   },
+  testRanges: { T: '1..3', c: '{0.5, 0.75, 1}', h: '[0.05, 20]' },
 });

@@ -8,10 +8,6 @@ export default theorem({
     'If $\\mathbb{E}\\|g\\|^2 \\le \\rho\\|\\nabla f\\|^2$, SGD with $\\eta = \\frac{1}{\\rho L}$ has a mean ' +
     'squared gradient norm of at most $\\frac{2\\rho L\\Delta}{k}$ in expectation, and converges linearly under ' +
     'the PL inequality',
-  notes:
-    'The source states the first bound for the smallest expected squared gradient norm, which is at most the mean.',
-  source: 'vaswani2019, Theorems 3 and 4',
-  tier: 'core',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'strong-growth(rho)'],
   method: stochasticGradientDescent,
@@ -30,8 +26,8 @@ export default theorem({
       mutants: { '2*L*Delta/k': 'omits the factor rho' },
     },
     values: {
-      claim: 'E[gap] <= (1 - mu/(rho*L))^k*Delta',
       assumes: ['pl(mu)', 'minimizer'],
+      claim: 'E[gap] <= (1 - mu/(rho*L))^k*Delta',
       provenance: { published: 'vaswani2019, Theorems 3 and 4' },
       proof: {
         assuming: ['mu < L'],
@@ -68,13 +64,19 @@ export default theorem({
     },
   },
 
-  testRanges: { T: '1..6' },
+  source: 'vaswani2019, Theorems 3 and 4',
+
   without: {
     'strong-growth': {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { T: 100, rho: 2 }),
       reason: 'additive noise does not vanish at the minimizer, and leaves a noise floor',
     },
   },
+  testRanges: { T: '1..6' },
+
+  notes:
+    'The source states the first bound for the smallest expected squared gradient norm, which is at most the mean.',
+  tier: 'core',
 });
 
 function noisyQuadratic(spectrum: number[], size: number, T: number) {

@@ -19,10 +19,6 @@ export default theorem({
   summary:
     'With $c = 1 - \\eta(L + \\mu)/2$ and $r = \\eta(L - \\mu)/2$, $\\mathbb{E}\\|x_1 - x^*\\|^2 \\le (\\sqrt{c^2 ' +
     'D^2 + \\eta^2\\sigma_*^2} + r D)^2$',
-  notes:
-    'Without variance the factor of gradient descent is left, max(|1 - eta mu|, |1 - eta L|)^2. With it a component can push ' +
-    'away from x* by its curvature in the direction in which its gradient at x* points.',
-  source: 'taylor2019',
 
   assumes: [
     'finite-sum(n)',
@@ -37,6 +33,9 @@ export default theorem({
   where: { c: '1 - eta*(L + mu)/2', r: 'eta*(L - mu)/2' },
   symbols: { c: 'what a mean curvature leaves of the distance', r: 'what the spread of curvatures adds' },
   claim: 'E[distSquared] <= (sqrt(c^2*D^2 + eta^2*sigma2) + r*D)^2 when k == 1',
+
+  source: 'taylor2019',
+
   proofIdea:
     'Each gradient is that at the minimizer, plus the middle curvature times the error, plus a rest of at most ' +
     '$(L - \\mu)/2$ times its length. The first two are orthogonal on average. The rest may point the worst way, ' +
@@ -73,4 +72,8 @@ export default theorem({
       reason: 'the assumed mu is nine times the true one',
     },
   },
+
+  notes:
+    'Without variance the factor of gradient descent is left, max(|1 - eta mu|, |1 - eta L|)^2. With it a component can push ' +
+    'away from x* by its curvature in the direction in which its gradient at x* points.',
 });

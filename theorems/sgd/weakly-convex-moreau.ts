@@ -14,19 +14,17 @@ export default theorem({
   summary:
     'On a weakly convex function, $\\eta \\propto 1/\\sqrt{k}$ gives a mean squared gradient norm of the Moreau ' +
     'envelope of $O(1/\\sqrt{k})$ in expectation',
-  notes:
-    'The Moreau envelope has the parameter 1/(2 rho). If its gradient is small, the iterate is near a point with a ' +
-    'small subgradient.',
-  source: 'davis2019, Theorem 3.1',
 
   assumes: ['weakly-convex(rho)', 'lipschitz@set', 'constrained', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd,
   parameters: { eta: '(0, inf)' },
-  testRanges: { T: '1..60', eta: '[0.003/rho, 1/rho]' },
-  symbols: { V: 'gap of the Moreau envelope at the start' },
   where: { V: 'f(prox(f/(2*rho), x0)) + rho*|x0 - prox(f/(2*rho), x0)|^2 - f*' },
+  symbols: { V: 'gap of the Moreau envelope at the start' },
   claim: 'E[4*rho^2*mean_{j<k} |x_j - prox(f/(2*rho), x_j)|^2] <= 2*(V + rho*G^2*k*eta^2) / (k*eta) when k >= 1',
+
+  source: 'davis2019, Theorem 3.1',
   provenance: { published: 'davis2019, Theorem 3.1' },
+
   proofIdea:
     'Compare each step with the proximal point of the iterate. By weak convexity a subgradient points away from it, ' +
     'so a step comes closer. That lowers the Moreau envelope by a multiple of its squared gradient, up to the ' +
@@ -56,4 +54,9 @@ export default theorem({
       reason: 'the gradients are up to eight times the assumed bound',
     },
   },
+  testRanges: { T: '1..60', eta: '[0.003/rho, 1/rho]' },
+
+  notes:
+    'The Moreau envelope has the parameter 1/(2 rho). If its gradient is small, the iterate is near a point with a ' +
+    'small subgradient.',
 });

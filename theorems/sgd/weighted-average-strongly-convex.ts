@@ -10,12 +10,14 @@ export default theorem({
   summary:
     'With step sizes $\\frac{2}{\\mu(k + 2)}$, the average with the weights $j + 1$ has an expected gap of at most ' +
     '$\\frac{2G^2}{\\mu(k + 1)}$',
-  source: 'lacoste2012',
 
   assumes: ['strongly-convex(mu)', 'constrained', 'unbiased', 'bounded-second-moment(G)'],
   method: projectedSgd({ eta: '2/(mu*(k + 2))' }),
-  testRanges: { T: '1..20' },
   claim: 'E[f((sum_{j<k} (j + 1)*x_j)/(sum_{j<k} (j + 1))) - f*] <= 2*G^2/(mu*(k + 1)) when k >= 1',
+
+  source: 'lacoste2012',
+  provenance: { published: 'lacoste2012' },
+
   proofIdea:
     'Expand the squared distance to the minimizer, and weigh step $k$ by $k$. Then strong convexity cancels all ' +
     'distances, and each squared step adds a constant. The weights add up to about $k^2/2$.',
@@ -30,7 +32,6 @@ export default theorem({
     },
     conclusion: { scale: 'k*(k + 1)/2', 'jensen(sum_{j<k} (j + 1)*x_j)': 'k*(k + 1)/2' },
   },
-  provenance: { published: 'lacoste2012' },
 
   tightness: { ratio: 0.49, on: quadraticOnInterval(1, 1) },
   mutants: {
@@ -52,4 +53,5 @@ export default theorem({
       reason: 'the assumed mu is ten times the true one',
     },
   },
+  testRanges: { T: '1..20' },
 });

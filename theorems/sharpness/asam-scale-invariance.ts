@@ -4,15 +4,10 @@ export default theorem({
   title: 'Scale invariance of adaptive sharpness (ASAM)',
   summary:
     'Adaptive sharpness is invariant under rescaling the units of a ReLU network, whereas ordinary sharpness is not',
+
   setting:
     'Let the weights into unit $i$ of a ReLU network be multiplied by $c_i > 0$, and that out of it divided by ' +
     '$c_i$. Each side is the largest rise of the loss over the same set of adaptive perturbations.',
-  notes:
-    'Adaptive sharpness is the largest increase of the loss when each weight w moves by |w| times a ' +
-    'perturbation. The invariance holds for any set of perturbations, and so for the ball of any norm.',
-  source: 'kwon2021',
-  tier: 'core',
-
   parameters: {
     n: '1..inf',
     d: '1..inf',
@@ -42,12 +37,24 @@ export default theorem({
     S: 'adaptive sharpness',
   },
   claim: 'S(diag(c)*W, a/c) = S(W, a)',
-  provenance: { published: 'kwon2021' },
   scale: '1 + 2*L(W, a) + S(W, a)',
+
+  source: 'kwon2021',
+  provenance: { published: 'kwon2021' },
+
   proofIdea:
     'A move in proportion to a weight is rescaled with that weight. A ReLU lets the positive factor $c_i$ through, ' +
     'and the weight out of the unit cancels it.',
 
+  mutants: { '0': 'claims that adaptive sharpness is always 0' },
+  without: {
+    'perturbations proportional to the weights': {
+      where: { 'S(W, a)': 'max_j L(W + U_j, a + v_j) - L(W, a)' },
+      counterexample: singleUnit(),
+      reason: 'ordinary sharpness changes when the units are rescaled',
+    },
+  },
+  examples: singleUnit(),
   testRanges: {
     n: '1..3',
     d: '1..3',
@@ -61,15 +68,11 @@ export default theorem({
     v: '[-1, 1]^(p x m)',
     c: '[0.1, 10]^m',
   },
-  examples: singleUnit(),
-  mutants: { '0': 'claims that adaptive sharpness is always 0' },
-  without: {
-    'perturbations proportional to the weights': {
-      where: { 'S(W, a)': 'max_j L(W + U_j, a + v_j) - L(W, a)' },
-      counterexample: singleUnit(),
-      reason: 'ordinary sharpness changes when the units are rescaled',
-    },
-  },
+
+  notes:
+    'Adaptive sharpness is the largest increase of the loss when each weight w moves by |w| times a ' +
+    'perturbation. The invariance holds for any set of perturbations, and so for the ball of any norm.',
+  tier: 'core',
 });
 
 function singleUnit() {

@@ -30,13 +30,10 @@ export default theorem({
   summary:
     'Every global minimum of an $N$-layer linear network with a target of spectral norm $s$ has a sharpness ' +
     'of at least $Ns^{2 - 2/N}$',
+
   setting:
     'Let the product of $N$ square matrices equal a target whose largest singular value is $s$. The left side is ' +
     'the sharpness there of half their squared distance.',
-  notes:
-    'Half the squared error on white inputs. No minimum is stable for rates above 2 over this sharpness. Targets below 1/2 are ' +
-    'milder: there the sharpness first falls with the depth, and then grows.',
-  source: 'mulayoff2020, Theorem 1',
   computation: minimum,
   symbols: {
     N: 'number of layers',
@@ -44,15 +41,23 @@ export default theorem({
     sharpness: '$\\lambda_{\\max}$ largest curvature at the minimum',
   },
   claim: 'sharpness >= N*s^(2 - 2/N)',
+
+  source: 'mulayoff2020, Theorem 1',
   provenance: { published: 'mulayoff2020, Theorem 1' },
+
   proofIdea:
     'At a minimum the Hessian is $J^T J$, so the sharpness is at least the squared gradient of ' +
     '$u^T W_N \\cdots W_1 v$, for the first singular vectors $u$ and $v$. That is a sum of $N$ terms, one for each ' +
     'layer, whose product is at least $s^{2N - 2}$ by Cauchy-Schwarz. A mean is at least the geometric mean, and ' +
     'equal layers attain it.',
+
   tightness: { ratio: 1, on: [identicalLayers(2, 1.5), identicalLayers(3, 1.5), identicalLayers(4, 1)] },
   mutants: {
     'N*s^2': 'replaces the exponent 2 - 2/N by its limit 2 for a large depth',
     'N^2*s^(2 - 2/N)': 'replaces the depth factor N by N^2',
   },
+
+  notes:
+    'Half the squared error on white inputs. No minimum is stable for rates above 2 over this sharpness. Targets below 1/2 are ' +
+    'milder: there the sharpness first falls with the depth, and then grows.',
 });

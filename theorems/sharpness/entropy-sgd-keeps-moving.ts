@@ -18,7 +18,6 @@ export default theorem({
   summary:
     'With a probability of at least 0.6, the thermal noise $\\varepsilon$ makes a step at least ' +
     '$\\eta\\gamma\\alpha\\varepsilon\\sqrt{\\tau}/2$ long',
-  source: 'chaudhari2017, for the method',
 
   assumes: ['smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
   method: entropySgd,
@@ -31,9 +30,12 @@ export default theorem({
     M: 'number of Langevin steps',
   },
   claim: 'P[|x+ - x| >= eta*gamma*alpha*eps*sqrt(tau)/2] >= 0.6',
+
+  source: 'chaudhari2017, for the method',
   provenance: { derived: 'docs/explanation/derivations.md#entropy-sgd' },
 
   proofIdea: 'The noise of the last Langevin step is normal, and independent of the rest of the step.',
+
   mutants: {
     '2*eta*gamma*alpha*eps*sqrt(tau)': { counterexample: atMinimizer, reason: 'claims four times the length' },
   },

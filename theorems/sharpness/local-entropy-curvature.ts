@@ -47,17 +47,10 @@ export default theorem({
   summary:
     'For an $L$-smooth loss and scope $\\gamma > L$, the curvature of the local entropy lies between ' +
     '$-\\frac{L\\gamma}{\\gamma - L}$ and $\\frac{L\\gamma}{\\gamma + L}$',
+
   setting:
     'Let $F(x) = -\\log(\\mathbb{E}[\\exp(-Bf(x + \\xi))])/B$ for an $L$-smooth loss, with a normal $\\xi$ of mean ' +
     '0 and variance $1/(B\\gamma)$ in each weight. Let $\\gamma > L$, or let the loss be bounded below.',
-  notes:
-    'So local entropy flattens minima, but can sharpen maxima. The source proves the smoothness L/(1 + ' +
-    'c/gamma) under the assumption that no Hessian eigenvalue lies in [-2 gamma - c, c]. A loss that is ' +
-    'bounded below satisfies this everywhere only if it is strongly convex, so these bounds do without it. As ' +
-    'the temperature 1/B tends to 0, local entropy tends to the Moreau envelope.',
-  source: 'chaudhari2017',
-  tier: 'core',
-
   computation: smoothed,
   symbols: {
     L: 'smoothness constant of the loss [F/X^2]',
@@ -72,8 +65,8 @@ export default theorem({
   },
   claims: {
     valleys: {
-      claim: 'bend <= L*gamma/(gamma + L)',
       summary: 'for a loss that is bounded below, with any scope',
+      claim: 'bend <= L*gamma/(gamma + L)',
       provenance: {
         derived:
           'The Hessian of F is gamma I - B gamma^2 C, where C is the covariance of the density proportional to exp(-B (f(y) + gamma/2 |y - x|^2)). By the Cramér-Rao inequality, C is at least I/(B (gamma + L)).',
@@ -82,8 +75,8 @@ export default theorem({
       mutants: { 'L*gamma/(2*gamma + L)': 'replaces gamma by 2 gamma in the denominator' },
     },
     hilltops: {
-      claim: '-bend <= L*gamma/(gamma - L) when gamma > L',
       summary: 'negative curvature can increase',
+      claim: '-bend <= L*gamma/(gamma - L) when gamma > L',
       provenance: { derived: 'By the Brascamp-Lieb inequality, that covariance is at most I/(B (gamma - L)).' },
       tightness: { ratio: 1, on: parabola(-1) },
       mutants: {
@@ -92,30 +85,40 @@ export default theorem({
       },
     },
     below: {
-      claim: 'entropy - envelope <= d/(2*B)*log(1 + M/gamma) when gamma > L',
       summary: 'local entropy is the Moreau envelope up to a term of order d/B',
+      claim: 'entropy - envelope <= d/(2*B)*log(1 + M/gamma) when gamma > L',
+      scale: '1/B',
       provenance: {
         derived:
           'Around its minimizer, f(y) + gamma/2 |y - x|^2 lies below a quadratic of curvature gamma + M. Integrate.',
       },
-      scale: '1/B',
       tightness: { ratio: 1, on: tilted(1) },
       mutants: { '1/(2*B)*log(1 + M/gamma)': { counterexample: bowl(), reason: 'omits the dimension' } },
     },
     above: {
       claim: 'entropy - envelope >= d/(2*B)*log(1 + mu/gamma) when gamma > L',
+      scale: '1/B',
       provenance: {
         derived:
           'Around its minimizer, f(y) + gamma/2 |y - x|^2 lies above a quadratic of curvature gamma + mu. Integrate.',
       },
-      scale: '1/B',
       tightness: { ratio: 1, on: tilted(1) },
       mutants: { '0': { counterexample: tilted(-1), reason: 'the bound for a convex loss' } },
     },
   },
+
+  source: 'chaudhari2017',
+
   proofIdea:
     'The Hessian of the local entropy is $\\gamma$ less a multiple of the covariance of the tilted distribution. By ' +
     'the inequality of Cramér and Rao, a curvature of at most $L + \\gamma$ keeps that covariance large.',
+
+  notes:
+    'So local entropy flattens minima, but can sharpen maxima. The source proves the smoothness L/(1 + ' +
+    'c/gamma) under the assumption that no Hessian eigenvalue lies in [-2 gamma - c, c]. A loss that is ' +
+    'bounded below satisfies this everywhere only if it is strongly convex, so these bounds do without it. As ' +
+    'the temperature 1/B tends to 0, local entropy tends to the Moreau envelope.',
+  tier: 'core',
 });
 
 function parabola(h: number, wide = 0) {

@@ -38,15 +38,11 @@ export default theorem({
   summary:
     'On a quadratic, local entropy replaces each curvature $h$ by $\\frac{h\\gamma}{h + \\gamma}$ and adds ' +
     '$\\frac{1}{2B}\\log\\det(I + H/\\gamma)$',
+
   setting:
     'Let $F(x) = -\\log(\\mathbb{E}[\\exp(-Bf(x + \\xi))])/B$ for $f(x) = \\langle x, Hx\\rangle/2$, with ' +
     'independent normal noise $\\xi$ of mean 0 and variance $1/(B\\gamma)$ in each weight. Let all eigenvalues of ' +
     '$H$ be above $-\\gamma$.',
-  notes:
-    'Each curvature h becomes h gamma/(h + gamma), as in the Moreau envelope, on which the center of elastic averaging descends. ' +
-    'The determinant is what the temperature adds: of two equally deep quadratic valleys it prefers the one that is wider in all directions.',
-  source: ['chaudhari2017, for local entropy', 'folklore: a normal integral'],
-
   computation: smoothed,
   symbols: {
     gamma: '$\\gamma$ scope: the pull towards x',
@@ -56,17 +52,19 @@ export default theorem({
     volume: '$V$ how narrow the valley is: the logarithm of the determinant of I + H/gamma',
   },
   claim: 'entropy = gamma/2*bowl + volume/(2*B)',
+  scale: '1/B',
+  tolerance: 1e-9,
+
+  source: ['chaudhari2017, for local entropy', 'folklore: a normal integral'],
   provenance: {
     derived:
       'Complete the square in the Gaussian integral. The minimum of the exponent gives the first term, and the normalization the second.',
   },
-  scale: '1/B',
-  tolerance: 1e-9,
+
   proofIdea:
     'The exponent, with that of the normal density, is a quadratic with the Hessian $B(H + \\gamma I)$. Complete ' +
     'the square. Its least value gives the first term, and the normal integral that is left the determinant.',
 
-  examples: planarQuadratic,
   mutants: {
     'gamma/2*bowl': 'omits the log-determinant, which leaves the Moreau envelope',
     'gamma/2*bowl + volume/B': 'doubles the log-determinant term',
@@ -78,4 +76,9 @@ export default theorem({
       reason: 'the formula fails for the square of a quadratic',
     },
   },
+  examples: planarQuadratic,
+
+  notes:
+    'Each curvature h becomes h gamma/(h + gamma), as in the Moreau envelope, on which the center of elastic averaging descends. ' +
+    'The determinant is what the temperature adds: of two equally deep quadratic valleys it prefers the one that is wider in all directions.',
 });

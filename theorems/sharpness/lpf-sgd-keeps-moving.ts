@@ -10,16 +10,18 @@ export default theorem({
   summary:
     'On a strongly convex loss with exact gradients, a step is at least $\\eta\\mu s/(2M)$ long with a probability ' +
     'of at least 0.6',
-  source: 'bisla2022, for the method',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
   method: lpfSgd,
   where: ['eta > 0', 's > 0', 'M ∈ ℕ'],
   symbols: { s: 'width of the filter [X]', M: 'number of gradients per iteration' },
   claim: 'P[|x+ - x| >= eta*mu*s/(2*M)] >= 0.6 when sigma2 == 0',
+
+  source: 'bisla2022, for the method',
   provenance: { derived: 'docs/explanation/derivations.md#gradients-at-nearby-points' },
 
   proofIdea: 'A strongly monotone gradient spreads the perturbations, so only few of them give a short step.',
+
   mutants: { '2*eta*mu*s/M': { counterexample: atMinimizer, reason: 'claims four times the length' } },
   examples: [atMinimizer, on(atMinimizer, { M: 2 })],
   testRanges: { T: '1..4', M: '1..3', eta: '[0.01/L, 1/L]', s: '[0.001, 1]' },

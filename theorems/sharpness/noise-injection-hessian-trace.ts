@@ -32,12 +32,10 @@ export default theorem({
   summary:
     'With a Lipschitz Hessian, Gaussian weight noise of variance $s^2$ adds ' +
     '$\\frac{s^2}{2}\\mathrm{tr}\\,\\nabla^2 f + O(s^3)$ to the expected loss',
+
   setting:
     'Let normal noise $\\xi$ of mean 0 and deviation $s$ be added to each of the $d$ weights of a loss whose ' +
     'Hessian is $M$-Lipschitz.',
-  notes: 'For any loss whose Hessian is M-Lipschitz, at any point. On a quadratic M is 0, and nothing is left.',
-  source: ['bishop1995, for noise in the inputs', 'folklore: Taylor’s formula'],
-
   computation: perturbedLoss,
   symbols: {
     d: 'number of weights',
@@ -47,9 +45,12 @@ export default theorem({
     rise: '$\\mathbb{E}[f(\\theta + \\xi) - f(\\theta)]$ how much higher the loss is in the mean [F]',
   },
   claim: 'abs(rise - s^2/2*trace) <= M*s^3*d*sqrt(d + 2)/6',
+
+  source: ['bishop1995, for noise in the inputs', 'folklore: Taylor’s formula'],
   provenance: {
     derived: 'The Taylor remainder is at most M s^3 |u|^3/6, and E|u|^3 <= sqrt(E|u|^2 E|u|^4) = d sqrt(d + 2).',
   },
+
   proofIdea:
     'Expand to second order. The linear term has mean 0, and of the quadratic one only the diagonal has a mean. The ' +
     'rest is at most $M\\|\\xi\\|^3/6$, whose mean Cauchy-Schwarz bounds by the second and fourth moments.',
@@ -65,4 +66,6 @@ export default theorem({
       reason: 'at a nonsmooth point, the loss increases like s instead of s^2',
     },
   },
+
+  notes: 'For any loss whose Hessian is M-Lipschitz, at any point. On a quadratic M is 0, and nothing is left.',
 });

@@ -5,7 +5,6 @@ export default theorem({
   summary:
     'The weights $(aW, v/a)$ of a two-layer ReLU network give the same function for all $a > 0$, while the ' +
     'largest curvature of the squared loss grows at least like $a^2$',
-  source: 'dinh2017',
 
   setting:
     'Let a ReLU network with $m$ hidden units have the weights $(aW, v/a)$, and let $L$ be its squared loss on $n$ ' +
@@ -41,19 +40,22 @@ export default theorem({
       mutants: { 'a^3*|h(W)|_F^2/(n*m)': 'claims that the curvature grows like a^3' },
     },
     function: {
-      claim: 'h(a*W)*(v/a) = h(W)*v',
       summary: 'the predictions on any inputs are unchanged',
-      provenance: { published: 'dinh2017' },
+      claim: 'h(a*W)*(v/a) = h(W)*v',
       scale: '|X|_F*|W|_F*|v|',
+      provenance: { published: 'dinh2017' },
       without: {
         'ReLU units': { where: { 'h(U)': "tanh(X*U')" }, counterexample: oneUnit(), reason: 'tanh is not homogeneous' },
       },
     },
   },
 
+  source: 'dinh2017',
+
   proofIdea:
     'ReLU is positively homogeneous, so the two factors cancel in the output. The hidden activations grow by $a$, ' +
     'and the Hessian in the output weights is their Gram matrix.',
+
   testRanges: {
     n: '1..4',
     d: '1..3',

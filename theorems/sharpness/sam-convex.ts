@@ -7,13 +7,14 @@ export default theorem({
   summary:
     'With radius $\\rho$ and $\\eta \\le 1/L$, the expected mean gap is at most $\\frac{D^2}{2\\eta k} + ' +
     '\\frac{\\eta\\sigma^2}{2} + \\eta L\\rho\\sigma + \\frac{L\\rho^2}{2}$',
-  source: 'foret2021, for the method',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
   method: additiveNoiseSam,
   where: ['0 < eta <= 1/L', 'rho > 0'],
   symbols: { rho: 'radius of the perturbation [X]' },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/2 when k >= 1',
+
+  source: 'foret2021, for the method',
   provenance: {
     derived:
       'Apply docs/explanation/derivations.md#gradients-at-nearby-points with r = rho. The perturbed point y depends on the noise xi, which adds 2 E<∇f(y) - ∇f(x), xi> <= 2 L rho sigma to the second moment of the direction.',
@@ -35,6 +36,7 @@ export default theorem({
     },
     conclusion: { scale: '2*eta*k' },
   },
+
   mutants: {
     'D^2/(2*eta*k) + eta*sigma2/2 + eta*L*rho*sqrt(sigma2) + L*rho^2/4': {
       counterexample: oscillating(),

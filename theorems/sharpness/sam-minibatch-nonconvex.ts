@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'With $L$-smooth components, batch size $b$, $\\eta = \\frac{1}{L\\sqrt{T}}$ and $\\rho = \\frac{1}{L ' +
     'T^{1/4}}$, the expected mean squared gradient is at most $\\frac{4L\\Delta + 8\\sigma^2/b}{\\sqrt{T}}$',
-  source: 'andriushchenko2022, Theorem 2',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'bounded-below', 'uniform-sampling', 'dissimilarity(sigma2)'],
   method: minibatchSam,
@@ -31,10 +30,13 @@ export default theorem({
     },
   },
 
+  source: 'andriushchenko2022, Theorem 2',
+
   proofIdea:
     'The ascent step changes the gradient of the batch by at most $L\\rho$ times its norm. The descent lemma then ' +
     'gives the decrease of SGD up to a constant factor, with a further noise term of order ' +
     '$\\eta L^2\\rho^2\\sigma^2/b$. For $L^2\\rho^2 = \\eta L$, both noise terms have the same order.',
+
   examples: noiseless(),
   testRanges: { T: '1..4', b: '1..2' },
 

@@ -8,7 +8,6 @@ export default theorem({
     'With $L$-smooth components, batch size $b$, step sizes of order $\\frac{1}{\\mu k}$ and $\\rho_k = ' +
     '\\sqrt{\\eta_k/L}$, the expected gap is at most $\\frac{3L^2\\Delta}{\\mu^2 k^2} + ' +
     '\\frac{22L\\sigma^2}{\\mu^2 b k}$',
-  source: 'andriushchenko2022, Theorem 2',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'pl(mu)', 'minimizer', 'uniform-sampling', 'dissimilarity(sigma2)'],
   method: minibatchSam,
@@ -34,10 +33,13 @@ export default theorem({
     },
   },
 
+  source: 'andriushchenko2022, Theorem 2',
+
   proofIdea:
     'With $L\\rho^2 = \\eta$, the ascent step adds noise of the same order as the descent step. Under the PL ' +
     'inequality, an iteration removes a fraction of order $\\eta\\mu$ of the gap, and adds ' +
     '$O(\\eta^2 L\\sigma^2/b)$. The step sizes make this recursion telescope after multiplication by $(k + 1)^2$.',
+
   examples: on(parabolas(1, 0), { b: 1, T: 6 }),
   testRanges: { T: '1..4', b: '1..2' },
 

@@ -8,7 +8,6 @@ export default theorem({
     'With radius $\\rho$ and $\\eta \\le 1/L$, the mean squared gradient is at most $\\frac{2\\Delta}{\\eta k} + ' +
     'L^2\\rho^2 + 2\\eta L(\\sigma^2 + L^2\\rho^2)$, which is $O(1/\\sqrt{T}) + L^2\\rho^2$ for $\\eta \\sim ' +
     '1/\\sqrt{T}$',
-  source: ['si2023', 'andriushchenko2022, without normalization'],
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
   method: additiveNoiseSam,
@@ -26,6 +25,8 @@ export default theorem({
     noise: 'noise term',
   },
   claim: 'E[meanGradSquared] <= start + radius + noise when k >= 1',
+
+  source: ['si2023', 'andriushchenko2022, without normalization'],
   provenance: {
     derived:
       'The direction is ∇f(x) + b + xi, where xi is the noise and |b| <= L rho. Its second moment is at most E|∇f(x) + b|^2 + L^2 rho^2 + 2 sigma^2. The descent lemma then gives E f(x+) <= f(x) - eta/2 (|∇f(x)|^2 - L^2 rho^2) + eta^2 L (sigma^2 + L^2 rho^2/2). Sum over the iterations.',
@@ -45,6 +46,7 @@ export default theorem({
     },
     conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
   },
+
   tightness: { ratio: 0.99, on: parabola(1, 0.03, { rho: '0.01*sqrt(Delta/L)', eta: '1/L', T: 1 }) },
   mutants: {
     'start + radius': { counterexample: noisy(), reason: 'omits the noise term' },

@@ -6,24 +6,27 @@ export default theorem({
   title: 'SAM drifts along a valley',
   summary:
     'On $e^u v^2/2$, SAM with radius $\\rho \\le 2$ lowers the sharpness $e^u$ like $\\frac{2}{\\eta\\rho^2 k}$ as long as $v \\ne 0$',
-  notes: VALLEY_NOTES,
-  source: 'foret2021, for the method',
 
-  where: VALLEY,
   method: sharpnessAwareMinimization,
   parameters: { eta: '(0, inf)', rho: '(0, 2]', x0: '(-inf, inf)^2' },
+  where: VALLEY,
   symbols: { rho: 'radius of the perturbation' },
   claim: 'exp(x[1]) <= 1/(exp(-x0[1]) + eta*rho^2*k/2) when abs(x[2]) > 0',
+
+  source: 'foret2021, for the method',
   provenance: {
     derived:
       'Let x = (u, v) and h = exp(u). The gradient at (u + a, v + b) gives h+ = h exp(-h X) with X = eta exp(a) (v + b)^2/2, so 1/h+ >= 1/h + X. SAM has a >= 0 and |v + b| = |v| + rho/sqrt(1 + v^2/4) >= rho.',
   },
+
   proofIdea:
     'SAM takes its gradient at least $\\rho$ away from the line of minima. There it has a component along that ' +
     'line, which lowers the sharpness.',
 
-  testRanges: { eta: '[0.01, 1]', x0: '[-1, 1]^2' },
   tightness: { ratio: 1, on: on({ eta: 0.01, rho: 0.1, x0: [0, 0.001], T: 1 }) },
   mutants: { '1/(exp(-x0[1]) + 0.6*eta*rho^2*k)': 'a fifth faster' },
   without: withoutPerturbation({ rho: 0.3 }),
+  testRanges: { eta: '[0.01, 1]', x0: '[-1, 1]^2' },
+
+  notes: VALLEY_NOTES,
 });

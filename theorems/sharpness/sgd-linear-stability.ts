@@ -11,13 +11,10 @@ export default theorem({
   summary:
     'SGD with batch size $B$ is stable in mean square if $(I - \\eta A)^2 + \\frac{\\eta^2(n - B)}{B(n - ' +
     '1)}\\mathrm{Var}[H_i] \\preceq I$, which is stricter than the condition for gradient descent',
+
   setting:
     'Let SGD run on $n$ convex quadratics with the minimizer 0 and the Hessians $H_i$, on fresh batches of $B$ ' +
     'different ones.',
-  notes:
-    'All examples are fitted at the minimum 0. In the mean square SGD stays there if M <= I: that asks for a minimum which is flat, and on which the examples agree. With one weight the condition is also necessary.',
-  source: 'wu2018selects, Theorem 1',
-
   parameters: {
     n: '2..4',
     d: '1..inf',
@@ -27,8 +24,6 @@ export default theorem({
     k: '1..3',
     eta: '(0, inf)',
   },
-  testRanges: { d: '1..3', z: '[-1.5, 1.5]^(n x d)', s: '[-1, 1]^d', eta: '[0.05, 2]' },
-  when: ['B <= n', 'n + k <= 5', '|s| > 0.1'],
   where: {
     H_i: "z_i*z_i'",
     A: 'mean_{i<=n} H_i',
@@ -37,6 +32,7 @@ export default theorem({
     x_0: 's',
     'x_{t+1}': 'x_t - eta*mean_{j<=B} H_{p_{t,j}}*x_t',
   },
+  when: ['B <= n', 'n + k <= 5', '|s| > 0.1'],
   symbols: {
     n: 'examples',
     z: 'their features',
@@ -67,16 +63,24 @@ export default theorem({
       },
     },
     leaves: {
-      claim: 'E[|x_k|^2] >= lambdaMin(M)^k*|s|^2',
-      provenance: { conjectured: true },
       summary: 'and if M > I it leaves in the mean square, from every start but 0',
+      claim: 'E[|x_k|^2] >= lambdaMin(M)^k*|s|^2',
       scale: '|s|^2',
+      provenance: { conjectured: true },
       tightness: { ratio: 1, on: oneCurvedComponent(1) },
       mutants: { 'lambdaMax(M)^k*|s|^2': 'uses the largest eigenvalue of M instead of the smallest' },
     },
   },
+
+  source: 'wu2018selects, Theorem 1',
+
   proofIdea:
     'A step multiplies $x$ by $I$ less $\\eta$ times the Hessian of the batch. The mean square of that matrix is ' +
     'its squared mean plus its variance, which for draws without replacement is $M$. So ' +
     '$\\mathbb{E}[\\|x^+\\|^2] = \\langle x, Mx\\rangle$, in every step.',
+
+  testRanges: { d: '1..3', z: '[-1.5, 1.5]^(n x d)', s: '[-1, 1]^d', eta: '[0.05, 2]' },
+
+  notes:
+    'All examples are fitted at the minimum 0. In the mean square SGD stays there if M <= I: that asks for a minimum which is flat, and on which the examples agree. With one weight the condition is also necessary.',
 });

@@ -6,11 +6,6 @@ export default theorem({
   summary:
     'On a strongly convex quadratic, the average of $k$ snapshots of constant-step SGD has a mean squared ' +
     'error of at most $\\frac{1 + r}{1 - r} \\cdot \\frac{V}{k} + O(1/k^2)$',
-  notes:
-    'Every c-th iterate is a snapshot. A single snapshot keeps a variance of up to V, whereas the average has ' +
-    'no floor. The source gives no theorem; this is Polyak-Ruppert averaging of the snapshots.',
-  source: ['izmailov2018, for the method', 'polyak1992, for c = 1'],
-  tier: 'core',
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: ['y = x', 'c times: y = y - eta*g(y)', 'x+ = y'],
@@ -22,17 +17,19 @@ export default theorem({
     V: 'largest variance of one snapshot [X^2]',
   },
   claim: 'E[|mean_{j<k} x_{j+1} - x*|^2] <= (1 - r^k)^2*((r/(1 - r)*D/k)^2 + (1 + r)/(1 - r)*V/k) when k >= 1',
+
+  source: ['izmailov2018, for the method', 'polyak1992, for c = 1'],
   provenance: {
     derived:
       'The error is linear in the initial error and the noise. Between snapshots it contracts by r and receives uncorrelated noise of variance at most (1 - r^2) V. In the average, the initial error has a weight of at most r (1 - r^k)/((1 - r) k), and each noise term one of at most (1 - r^k)/((1 - r) k).',
   },
+
   proofIdea:
     'On a quadratic the error is linear in the initial point and in the noise of each step, and these parts are ' +
     'uncorrelated. Their weights are sums of powers of $I - \\eta H$, which are largest along the flattest ' +
     'direction. There a snapshot is $r$ times the one before, plus noise of the variance $(1 - r^2)V$. Each such ' +
     'noise enters the mean with a weight of at most $(1 - r^k)/(k(1 - r))$.',
 
-  testRanges: { T: '1..4', c: '1..2' },
   tightness: { ratio: 1, on: noisyQuadratic(0.1, 1) },
   mutants: {
     '(r/(1 - r)*D/k)^2 + V/k': {
@@ -42,6 +39,12 @@ export default theorem({
     '(1 + r)/(1 - r)*V/k': { counterexample: noisyQuadratic(10, 3), reason: 'omits the term of the initial distance' },
   },
   examples: noisyQuadratic(10, 4),
+  testRanges: { T: '1..4', c: '1..2' },
+
+  notes:
+    'Every c-th iterate is a snapshot. A single snapshot keeps a variance of up to V, whereas the average has ' +
+    'no floor. The source gives no theorem; this is Polyak-Ruppert averaging of the snapshots.',
+  tier: 'core',
 });
 
 function noisyQuadratic(start: number, T: number) {

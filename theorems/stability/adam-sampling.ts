@@ -15,7 +15,6 @@ const opposedLosses = on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] 
 export default theorem({
   title: 'Stability of Adam within one epoch',
   summary: 'On $n$ examples with any losses in $[0, B]$, $k$ steps are uniformly stable with $\\epsilon \\le 2Bk/n$',
-  source: 'lei2023, Theorem 16 and Corollary 17',
 
   assumes: ['lipschitz(G)@each', 'uniform-sampling'],
   method: adam,
@@ -33,8 +32,8 @@ export default theorem({
       mutants: { '2*B*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
     },
     gap: {
-      claim: 'E[genGap] <= alpha*G^2/eps*k*(k + 1)/n',
       summary: 'the expected generalization gap on unbounded losses',
+      claim: 'E[genGap] <= alpha*G^2/eps*k*(k + 1)/n',
       provenance: {
         derived:
           'The corrected first moment is an average of gradients, so a step has a length of at most alpha G/eps. Step t differs between the two runs only if the replaced example was among the first t draws, which has probability at most t/n. Sum over t <= k, and multiply by G.',
@@ -48,8 +47,11 @@ export default theorem({
     },
   },
 
+  source: 'lei2023, Theorem 16 and Corollary 17',
+
   proofIdea:
     'The two runs are equal until the replaced example is drawn. In $k$ steps, this has probability at most $k/n$.',
+
   without: {
     'one example in each step': {
       method: 'x+ = x - alpha*∇f(x)/(sqrt(∇f(x)^2) + eps)',

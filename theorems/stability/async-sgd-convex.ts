@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'On nonnegative convex $L$-smooth losses and a set of diameter $r$, the delay $\\tau$ adds ' +
     '$2eL^2r^2\\eta^2\\tau k$ to the mean squared distance of two runs',
-  source: 'deng2024, Theorem 1',
 
   assumes: ['convex@each', 'smooth(L)@each', 'minimizer', 'component-minima(S)', 'uniform-sampling'],
   method: projectedDelaySgd,
@@ -15,11 +14,17 @@ export default theorem({
   symbols: { tau: '$\\tau$ delay in iterations', r: 'diameter of the feasible ball [X]' },
   claim:
     'E[onAverageStability^2] <= 16*exp(1)*L*(1 + k/n)/n*(eta*D^2 + (4*L*r^2 + 2*S)*k*eta^2) + 2*exp(1)*L^2*r^2*k*tau*eta^2',
+
+  source: 'deng2024, Theorem 1',
   provenance: { published: 'deng2024, Theorem 1', versionRead: 'NeurIPS 2024' },
 
   proofIdea:
     'A step on a common example is nonexpansive up to an error from the delay, which the diameter limits. Smoothness ' +
     'bounds the gradient of the replaced example by its loss, so no Lipschitz constant is needed.',
+
+  mutants: {
+    '16*exp(1)*L*(1 + k/n)/n*eta*D^2': 'keeps only the term of the initial distance',
+  },
   examples: on(tiltedQuadratics({ curvatures: [[1], [1]], linearTerms: [[1], [-1]], minimizer: [0], start: [0.01] }), {
     n: 1,
     tau: 0,
@@ -27,9 +32,6 @@ export default theorem({
     r: 0.05,
     T: 1,
   }),
-  mutants: {
-    '16*exp(1)*L*(1 + k/n)/n*eta*D^2': 'keeps only the term of the initial distance',
-  },
 
   notes:
     'The source allows non-increasing step sizes, varying delays and other sets. Here the set is a ball around the ' +

@@ -12,12 +12,6 @@ export default theorem({
   summary:
     'With $n$ nodes of $m$ examples each and any doubly stochastic mixing matrix, replacing one example moves ' +
     'their average by at most $\\frac{2G\\eta T}{nm}$ in expectation, as for centralized SGD',
-  notes:
-    'The claim on the expected generalization gap has the bound of the source, ' +
-    'which does not depend on the graph. The tests use symmetric mixing matrices. A single node can be up ' +
-    'to n times less stable, but has the same bound on its gap: see stability/decentralized-sgd-per-node.',
-  source: 'lebars2024',
-  tier: 'core',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'doubly-stochastic'],
   method: gossip('sum_j W_ij*y_j'),
@@ -36,8 +30,8 @@ export default theorem({
       },
     },
     gap: {
-      claim: 'E[genGap] <= 2*G^2*eta*k/(n*m)',
       summary: 'the bound of the source on the expected generalization gap, here for the averaged weights',
+      claim: 'E[genGap] <= 2*G^2*eta*k/(n*m)',
       provenance: {
         derived:
           'The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
@@ -46,6 +40,9 @@ export default theorem({
       mutants: { '2*G^2*eta*k/(n*m)^2': 'multiplies the bound by 1/(n m)' },
     },
   },
+
+  source: 'lebars2024',
+
   proofIdea:
     'Neither gossip nor a step on the same convex loss parts the two runs, on average over the nodes. Only the ' +
     'replaced example does, by at most $2\\eta G$ on one node of $n$. It is drawn once in $m$ steps.',
@@ -70,6 +67,12 @@ export default theorem({
       reason: 'near a local maximum, a common example also drives the runs apart',
     },
   },
+
+  notes:
+    'The claim on the expected generalization gap has the bound of the source, ' +
+    'which does not depend on the graph. The tests use symmetric mixing matrices. A single node can be up ' +
+    'to n times less stable, but has the same bound on its gap: see stability/decentralized-sgd-per-node.',
+  tier: 'core',
 });
 
 /** Linear losses: all examples have the loss w, and the replacement has the loss -w. */

@@ -6,7 +6,6 @@ export default theorem({
   summary:
     'With $m$ examples per node and $\\eta \\le 2/L$, replacing one example moves node $r$ by at most ' +
     '$\\frac{2\\eta G}{m}\\max_i \\sum_{s=1}^k (W^s)_{ri}$ in expectation',
-  source: 'richards2020, Proposition 18',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'doubly-stochastic'],
   method: [
@@ -20,8 +19,8 @@ export default theorem({
   symbols: { m: 'number of examples per node', r: 'index of the observed node, or of the last if there are fewer' },
   claims: {
     distance: {
-      claim: 'E[argStability_k] <= 2*eta*G/m*max_{i<=n} A_{min(r, n),i,k}',
       summary: 'the effect of a replaced example spreads according to the powers of the mixing matrix',
+      claim: 'E[argStability_k] <= 2*eta*G/m*max_{i<=n} A_{min(r, n),i,k}',
       provenance: { published: 'richards2020, Proposition 18' },
       tightness: { ratio: 1, on: opposedLosses(1) },
       mutants: {
@@ -34,9 +33,12 @@ export default theorem({
     },
   },
 
+  source: 'richards2020, Proposition 18',
+
   proofIdea:
     'A step on a common example is nonexpansive, and a replaced example adds at most $2\\eta G/m$ to the expected ' +
     'distance at its node. Mixing distributes this distance according to the powers of $W$.',
+
   without: {
     convex: {
       counterexample: on(hilltops({ linearTerms: [0.1, 0, -0.1], start: 0 }), pair({ weight: 0.5 }), {

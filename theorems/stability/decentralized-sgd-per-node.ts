@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'With $n$ nodes of $m$ examples each, a doubly stochastic mixing matrix and $\\eta \\le 2/L$, every node has an ' +
     'expected generalization gap of at most $\\frac{2\\eta G^2 T}{nm}$',
-  source: 'richards2020, Lemma 13',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'unbiased', 'doubly-stochastic'],
   method: diffusionSgdAtNode,
@@ -25,17 +24,20 @@ export default theorem({
       },
     },
     node: {
-      claim: 'E[argStability] <= 2*G*eta*k/m',
       summary: 'a node is at least as stable as without communication',
+      claim: 'E[argStability] <= 2*G*eta*k/m',
       provenance: { derived: 'In stability/decentralized-sgd-influence, each entry of a power of W is at most 1.' },
       mutants: { '4/3*G*eta*k/m': 'claims two thirds of the bound on the distance' },
     },
   },
 
+  source: 'richards2020, Lemma 13',
+
   proofIdea:
     'A step on a common example is nonexpansive, and a replaced example adds at most $2\\eta G/m$ to the expected ' +
     'distance at its node. Mixing distributes this distance according to the powers of $W$. The gap is an average ' +
     'over the position of the replaced example, and each row of a power of $W$ sums to 1.',
+
   notes:
     'The nodes start at a common point, take a step of SGD on their own examples, and then mix their weights. The ' +
     'empirical risk is the mean over all n m examples. The stability of a node depends on the graph, but the bound ' +

@@ -15,7 +15,6 @@ export default theorem({
   title: 'Stability of SGD with a delay, smooth convex',
   summary:
     'With the delay $\\tau$, the expected generalization gap is at most $(1 + \\sqrt{1 + 2\\tau})\\frac{2G^2\\eta T}{n}$',
-  source: 'hardt2016, for the argument',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'uniform-sampling'],
   method: delayedGradientDescent,
@@ -39,8 +38,8 @@ export default theorem({
       mutants: { 'G*eta*k/n': { counterexample: opposedLosses, reason: 'claims half the bound of SGD' } },
     },
     linear: {
-      claim: 'E[genGap] <= (1 + sqrt(1 + 2*tau))*2*G^2*eta*k/n',
       summary: 'the bound of SGD times a factor for the delay',
+      claim: 'E[genGap] <= (1 + sqrt(1 + 2*tau))*2*G^2*eta*k/n',
       provenance: {
         derived: 'In the first claim, bound the minimum by 1 for the first term, and by sqrt(k/n) for the second.',
       },
@@ -49,10 +48,15 @@ export default theorem({
       },
     },
   },
+
+  source: 'hardt2016, for the argument',
+
   proofIdea:
     'Expand the squared distance of the two runs. Cocoercivity on the common examples absorbs the error of the delay. ' +
     'The runs coincide until the replaced example is drawn.',
+
   testRanges: { tau: '0..3' },
+
   notes: 'The bound is ours. Unlike stability/async-sgd-convex, it needs Lipschitz losses, and has no floor.',
   tier: 'core',
 });

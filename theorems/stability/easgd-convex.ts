@@ -15,7 +15,6 @@ export default theorem({
   title: 'Stability of elastic averaging SGD, smooth convex',
   summary:
     'The center has an expected generalization gap of at most $\\frac{\\beta}{\\alpha + \\beta} \\cdot \\frac{2G^2\\eta T}{n}$',
-  source: ['hardt2016, for the argument', 'zhang2015, for the method'],
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'uniform-sampling'],
   method: easgd({ al: 'alpha', be: 'beta' }),
@@ -47,9 +46,14 @@ export default theorem({
       },
     },
   },
+
+  source: ['hardt2016, for the argument', 'zhang2015, for the method'],
+
   proofIdea:
     'A step on a common example is nonexpansive. So the distances of the workers and of the centers obey the linear recursion of the method itself.',
+
   testRanges: { p: '1..3' },
+
   notes:
     'The bound is ours. All workers sample from one training set. ' +
     'The center is more stable than SGD only because it moves more slowly.',

@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'On $L$-smooth convex $G$-Lipschitz losses with $\\eta \\le 1/\\gamma$ and inner steps $\\tau \\le ' +
     '1/(\\gamma + L/2)$, the expected generalization gap is at most $\\frac{2G^2\\eta T}{n}$',
-  source: ['hardt2016, for the argument', 'chaudhari2017, for the method'],
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   method: entropySgd({ M: 'K' }),
@@ -33,18 +32,21 @@ export default theorem({
       },
     },
     distance: {
-      claim: 'E[argStability] <= 2*G*eta*k/n',
       summary: 'the expected distance of two runs with the same thermal noise',
+      claim: 'E[argStability] <= 2*G*eta*k/n',
       provenance: { derived: 'The argument for the first claim bounds this distance, and then multiplies it by G.' },
       tightness: { ratio: 0.99, on: on(opposedLosses(), { n: 1 }) },
       mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },
   },
 
-  examples: opposedLosses(),
+  source: ['hardt2016, for the argument', 'chaudhari2017, for the method'],
+
   proofIdea:
     'The inner loop contracts toward the outer iterate, so a replaced example separates two inner loops by at most ' +
     'a further $2G/(\\gamma n)$. The outer step passes on the fraction $\\eta\\gamma$ of this.',
+
+  examples: opposedLosses(),
   testRanges: { K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
 
   notes:

@@ -16,16 +16,11 @@ export default theorem({
     'On an $L$-smooth function, a gradient step multiplies the distance between two points by at most $1 + \\eta L$; ' +
     'for $\\eta \\le 2/L$ it is nonexpansive if the function is convex, and a contraction if it is strongly convex ' +
     'and $\\eta < 2/L$',
-  setting: 'Let gradient descent run from two starts, $x_0$ and $y_0$.',
-  notes:
-    'Under strong convexity the source has the factor 1 - eta mu L/(mu + L) for step sizes up to 2/(mu + L). The ' +
-    'factor here is tight.',
-  source: ['hardt2016, Lemma 3.7', 'nesterov2018', 'polyak1987'],
 
+  setting: 'Let gradient descent run from two starts, $x_0$ and $y_0$.',
   assumes: ['smooth(L)'],
   computation: runs,
   parameters: { h: '(0, inf)', eta: 'h/L' },
-  testRanges: { T: '1..10', h: '(0, 3]' },
   symbols: {
     apart: '$\\|x_k - y_k\\|$ distance between two runs from different initial points [X]',
     apart0: '$\\|x_0 - y_0\\|$ distance between the initial points [X]',
@@ -58,9 +53,9 @@ export default theorem({
       },
     },
     convex: {
-      claim: 'apart <= apart0 when h <= 2',
-      assumes: ['convex'],
       summary: 'nonexpansive on convex functions',
+      assumes: ['convex'],
+      claim: 'apart <= apart0 when h <= 2',
       provenance: { published: 'hardt2016, Lemma 3.7' },
       proof: {
         invariant: 'apart^2 <= apart0^2',
@@ -85,9 +80,9 @@ export default theorem({
       },
     },
     stronglyConvex: {
-      claim: 'apart <= max(abs(1 - eta*mu), abs(1 - eta*L))^k*apart0',
-      assumes: ['strongly-convex(mu)'],
       summary: 'the tight factor on strongly convex functions',
+      assumes: ['strongly-convex(mu)'],
+      claim: 'apart <= max(abs(1 - eta*mu), abs(1 - eta*L))^k*apart0',
       proof: {
         assuming: ['mu < L'],
         cases: [
@@ -126,4 +121,12 @@ export default theorem({
       },
     },
   },
+
+  source: ['hardt2016, Lemma 3.7', 'nesterov2018', 'polyak1987'],
+
+  testRanges: { T: '1..10', h: '(0, 3]' },
+
+  notes:
+    'Under strong convexity the source has the factor 1 - eta mu L/(mu + L) for step sizes up to 2/(mu + L). The ' +
+    'factor here is tight.',
 });

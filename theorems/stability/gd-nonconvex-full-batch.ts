@@ -10,10 +10,7 @@ export default theorem({
   summary:
     'On smooth non-convex losses, the effect of one of $n$ examples on gradient descent can grow like $(1 + ' +
     '\\eta L)^k/n$, and no faster',
-  notes:
-    'x is trained on all examples but the last, and y on all but the first. The bound is attained near a ' +
-    'local maximum.',
-  source: 'hardt2016',
+
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'dissimilarity(zeta2)'],
   method: [
     'i = n',
@@ -23,17 +20,20 @@ export default theorem({
     'y+ = y - eta*(n*∇f(y) - ∇f_j(y))/(n - 1)',
   ],
   parameters: { h: '(0, 1]', eta: 'h/L' },
-  testRanges: { T: '1..30' },
   when: 'n >= 2',
   symbols: { zeta2: '$\\zeta^2$ variance of the gradients of the examples [F^2/X^2]' },
   claim: '|x - y| <= sqrt(2*n*zeta2)/(L*(n - 1))*((1 + eta*L)^k - 1)',
+
+  source: 'hardt2016',
   provenance: {
     derived:
       'The gradients of two examples differ by at most sqrt(2 n) zeta. So each step multiplies the distance by at most 1 + eta L and adds eta sqrt(2 n) zeta/(n - 1).',
   },
+
   proofIdea:
     'Each step stretches the distance by at most $1 + \\eta L$. The gradients of two examples differ by at most ' +
     '$\\sqrt{2n}\\,\\zeta$, which adds $\\eta/(n - 1)$ times that. That is a geometric series.',
+
   tightness: { ratio: 1, on: [nearMaximum([1, 0, -1], 0.1, 30), nearMaximum([1, 0, 0, -1], 1, 5)] },
   mutants: {
     'sqrt(2*n*zeta2)*eta*k/(n - 1)': 'claims that the distance grows linearly in k, as for convex losses',
@@ -45,4 +45,9 @@ export default theorem({
       reason: 'the negative curvature is ten times the assumed L',
     },
   },
+  testRanges: { T: '1..30' },
+
+  notes:
+    'x is trained on all examples but the last, and y on all but the first. The bound is attained near a ' +
+    'local maximum.',
 });

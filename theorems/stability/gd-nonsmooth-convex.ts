@@ -7,19 +7,12 @@ export default theorem({
   summary:
     'On nonsmooth convex Lipschitz losses, replacing one example can move the $T$-th iterate by about ' +
     '$\\eta\\sqrt{T}$, for any sample size',
+
   setting:
     'Let subgradient descent take $T$ steps from 0 on $n$ copies of the loss $\\max_j w_j$ of $d \\ge 2T$ weights, ' +
     'at ties along the first. For $v$, let one copy be replaced by $\\sqrt{2/d}$ times the sum of the first half of ' +
     'the weights.',
-  notes:
-    'All n examples have the loss max_j w_j; in the second run one is replaced by a linear loss of the first half of ' +
-    'the weights. All are convex and 1-Lipschitz. The source shows that no such losses do worse than the second ' +
-    'claim. On smooth losses its first term is not needed, for steps up to 2/L.',
-  source: 'bassily2020',
-
   parameters: { n: '2..inf', d: '2..inf', T: '1..inf', eta: '(0, inf)' },
-  testRanges: { n: '2..100000', d: '2..32', T: '1..16', eta: '[0.001, 1]' },
-  when: '2*T <= d',
   where: {
     'e_{i<=d,j<=d}': 'i == j',
     'a_{j<=d}': 'sqrt(2/d) if j <= d/2 else 0',
@@ -28,6 +21,7 @@ export default theorem({
     v_0: '0_d',
     'v_{t+1}': 'v_t - eta*((n - 1)*e_{argmax_{j<=d} v_{t,j}} + a)/n',
   },
+  when: '2*T <= d',
   symbols: {
     n: 'examples',
     d: 'weights',
@@ -61,9 +55,9 @@ export default theorem({
       },
     },
     above: {
+      summary: 'which meets the general upper bound, up to a factor',
       claim: '|w_T - v_T| <= 2*eta*sqrt(T) + 4*eta*T/n',
       provenance: { published: 'bassily2020' },
-      summary: 'which meets the general upper bound, up to a factor',
       tightness: { ratio: 0.68, on: largeSample },
       mutants: {
         '2*eta*T/n': {
@@ -74,8 +68,18 @@ export default theorem({
       },
     },
   },
+
+  source: 'bassily2020',
+
   proofIdea:
     'Each step lowers one of the weights that are still 0. The first run takes them in turn. In the second, the ' +
     'replaced example has pushed the first half a little below 0, so it takes the others. After the first step the ' +
     'two move in orthogonal directions.',
+
+  testRanges: { n: '2..100000', d: '2..32', T: '1..16', eta: '[0.001, 1]' },
+
+  notes:
+    'All n examples have the loss max_j w_j; in the second run one is replaced by a linear loss of the first half of ' +
+    'the weights. All are convex and 1-Lipschitz. The source shows that no such losses do worse than the second ' +
+    'claim. On smooth losses its first term is not needed, for steps up to 2/L.',
 });

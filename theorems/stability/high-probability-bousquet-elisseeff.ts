@@ -7,16 +7,11 @@ export default theorem({
   summary:
     'For a $\\beta$-stable algorithm with losses in $[0, 1]$, the generalization gap is at most $2\\beta + ' +
     '(4n\\beta + 1)\\sqrt{\\frac{\\log(1/\\delta)}{2n}}$ with probability $1 - \\delta$',
+
   setting:
     'Let an algorithm learn from $n$ independent examples, with losses in $[0, 1]$. Let leaving one example out ' +
     'change no loss by more than $\\beta$.',
-  notes:
-    'The bound is vacuous for beta of order 1/sqrt(n); stability/sharp-moment-bound removes that limitation. ' +
-    'The tests use shrunken means of coin tosses.',
-  source: 'bousquet2002, Theorem 12',
-
   parameters: { n: '5..inf', p: '(0, 1)', m: '[0, inf)', beta: '1/(n + m)', delta: '(0, 1)' },
-  testRanges: { n: '5..60', p: '[0.02, 0.98]', m: '[0, 1000]', delta: '{0.2, 0.1, 0.05}' },
   where: {
     U: '~ uniform^n',
     Z: 'U < p',
@@ -36,12 +31,14 @@ export default theorem({
     beta: '$\\beta$ most that one example left out changes a loss',
   },
   claim: 'P[G <= 2*beta + (4*n*beta + 1)*sqrt(log(1/delta)/(2*n))] >= 1 - delta',
+
+  source: 'bousquet2002, Theorem 12',
   provenance: { published: 'bousquet2002, Theorem 12' },
+
   proofIdea:
     'Stability bounds the mean of the gap by $2\\beta$. One example changes the gap by at most $4\\beta + 1/n$, so ' +
     'McDiarmid’s inequality keeps it near its mean.',
 
-  examples: fairCoin,
   mutants: {
     '2*beta': { counterexample: fairCoin, reason: 'omits the deviation term' },
     '2*beta + (4*n*beta + 1)*sqrt(log(1/delta))/n': { counterexample: fairCoin, reason: 'claims the rate O(1/n)' },
@@ -58,4 +55,10 @@ export default theorem({
       reason: 'losses in [0, 10] multiply the generalization gap by 10',
     },
   },
+  examples: fairCoin,
+  testRanges: { n: '5..60', p: '[0.02, 0.98]', m: '[0, 1000]', delta: '{0.2, 0.1, 0.05}' },
+
+  notes:
+    'The bound is vacuous for beta of order 1/sqrt(n); stability/sharp-moment-bound removes that limitation. ' +
+    'The tests use shrunken means of coin tosses.',
 });

@@ -18,19 +18,20 @@ export default theorem({
   summary:
     'On $G$-Lipschitz losses in $[0, C]$, SGLD at the inverse temperature $\\beta$ has an expected generalization ' +
     'gap of at most $\\frac{4GC}{n}\\sqrt{\\beta\\eta k}$',
-  source: 'mou2018, Theorems 1 and 13',
 
   assumes: ['lipschitz(G)@each', '0 <= f_i(x) <= C'],
   method: ['u ~ normal', 'x+ = x - eta*∇f_i(x) + sqrt(2*eta/beta)*u'],
   where: ['beta > 0', '0 < eta <= log(2)/(4*beta*G^2)'],
   symbols: { beta: '$\\beta$ inverse temperature [1/F]' },
   claim: 'E[genGap] <= 4*G*C/n*sqrt(beta*eta*k)',
+
+  source: 'mou2018, Theorems 1 and 13',
   provenance: { published: 'mou2018, Theorem 1', versionRead: 'COLT 2018' },
 
   proofIdea:
     'The thermal noise makes the laws of two runs overlap. Each step adds $O(\\beta\\eta G^2/n^2)$ to their squared ' +
     'Hellinger distance, and that distance limits the difference of the means of a bounded loss.',
-  examples: on(twoCosineLosses, { n: 2, beta: 1, eta: 0.15, T: 4 }),
+
   mutants: {
     'G*C/(100*n)*sqrt(beta*eta*k)': {
       counterexample: on(twoCosineLosses, { beta: 1, eta: 0.15, T: 2 }),
@@ -44,6 +45,7 @@ export default theorem({
       reason: 'without noise, one step already fits the training set',
     },
   },
+  examples: on(twoCosineLosses, { n: 2, beta: 1, eta: 0.15, T: 4 }),
 
   notes:
     'The source assumes that the gradients of two examples differ by at most a constant, which is 2 G here. It allows ' +

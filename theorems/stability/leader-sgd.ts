@@ -14,7 +14,6 @@ export default theorem({
   title: 'Generalization of Leader SGD',
   summary:
     'If the training loss selects the leader among $p$ workers, the expected gap is $O(\\eta G^2 T\\sqrt{T \\log p/n})$ for large $n$',
-  source: 'teng2019, for the method',
 
   assumes: ['lipschitz(G)@each', 'uniform-sampling'],
   method: leaderSgd,
@@ -37,9 +36,14 @@ export default theorem({
       },
     },
   },
+
+  source: 'teng2019, for the method',
+
   proofIdea:
     'For a fixed sequence of leaders, the iterate is independent of the examples that were not drawn. Take the maximum over all such sequences.',
+
   testRanges: { T: '1..2', n: '1..5', p: '1..2' },
+
   notes:
     'Linear losses attain the order 1/sqrt(n). We do not know whether the dependence on T is tight. ' +
     'The bound is ours, and is trivial after one epoch: for p k >= n, it is no smaller than 2 eta G^2 k, which holds ' +

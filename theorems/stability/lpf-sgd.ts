@@ -8,7 +8,6 @@ export default theorem({
     'Gaussian smoothing of width $\\sigma$ makes a 1-Lipschitz loss $\\beta$-smooth with $\\beta = ' +
     '1/\\sigma$, so SGD with step sizes $c/t$ is uniformly stable with $\\epsilon = O(T^{\\beta ' +
     'c/(\\beta c + 1)}/n)$',
-  source: ['bisla2022', 'hardt2016, Theorem 3.12'],
 
   setting:
     'Let 1-Lipschitz losses in $[0, 1]$ be averaged over normal noise of standard deviation $\\sigma$ in each ' +
@@ -42,8 +41,8 @@ export default theorem({
       },
     },
     smooth: {
-      claim: 'curvature <= beta',
       summary: 'the curvature of the smoothed loss',
+      claim: 'curvature <= beta',
       provenance: {
         published: 'bisla2022, Theorem 1',
         versionRead: 'only the supplement of a 2021 submission, whose numbers these are',
@@ -52,9 +51,9 @@ export default theorem({
       mutants: { '3/4*beta': 'claims the smoothness constant 3/4*beta' },
     },
     'sharper stability': {
+      summary: 'a smaller power of T, from the tight smoothness constant',
       claim: 'E[change] <= (1 + 1/(b*c))/(n - 1)*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))',
       samplingBound: '0 <= change <= ∞',
-      summary: 'a smaller power of T, from the tight smoothness constant',
       provenance: {
         derived:
           'The smoothed loss has values in [0, 1], is 1-Lipschitz, and is b-smooth by the last claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
@@ -68,8 +67,8 @@ export default theorem({
       },
     },
     'tight smoothness': {
-      claim: 'curvature <= sqrt(2/pi)/s',
       summary: 'the tight bound on the curvature',
+      claim: 'curvature <= sqrt(2/pi)/s',
       provenance: { derived: 'The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).' },
       tightness: { ratio: 1, on: atKink() },
       mutants: {
@@ -78,10 +77,13 @@ export default theorem({
     },
   },
 
+  source: ['bisla2022', 'hardt2016, Theorem 3.12'],
+
   proofIdea:
     'The smoothed loss has a curvature of at most $\\beta = 1/\\sigma$. The two runs are equal until the replaced ' +
     'example is drawn, which is unlikely in the first iterations. After that, the step sizes $c/t$ let their ' +
     'distance grow only polynomially in $t$.',
+
   testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
 
   notes:

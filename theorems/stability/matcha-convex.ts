@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'With $n$ nodes of $m$ examples each and nonnegative mixing weights, replacing one example moves their average by ' +
     'at most $\\frac{2G\\eta T}{nm}$ in expectation, for any probabilities of the matchings',
-  source: ['lebars2024, for the bound on a fixed graph', 'wang2019matcha, for the method'],
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'doubly-stochastic'],
   method: matcha({ m: 'H' }),
@@ -28,8 +27,8 @@ export default theorem({
       mutants: { '2*G*eta*k/(H*n*m)': 'assumes that rarer communication improves the stability' },
     },
     gap: {
-      claim: 'E[genGap] <= 2*G^2*eta*k/(n*m)',
       summary: 'the expected generalization gap of the averaged weights',
+      claim: 'E[genGap] <= 2*G^2*eta*k/(n*m)',
       provenance: {
         derived:
           'The losses are G-Lipschitz, so G times the first claim bounds the uniform stability of the averaged weights, and hence their expected gap.',
@@ -39,10 +38,13 @@ export default theorem({
     },
   },
 
+  source: ['lebars2024, for the bound on a fixed graph', 'wang2019matcha, for the method'],
+
   proofIdea:
     'The matchings do not depend on the data, so both runs can use the same ones. Each mixing matrix is doubly ' +
     'stochastic, and does not increase the sum of the distances of the nodes. Only the replaced example does, by at ' +
     'most $2\\eta G$ with probability $1/m$.',
+
   without: {
     alpha: {
       parameters: { alpha: '[0, 2]' },

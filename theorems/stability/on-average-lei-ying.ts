@@ -10,11 +10,8 @@ export default theorem({
   summary:
     'For nonnegative $L$-smooth losses, the expected generalization gap is at most $L/\\gamma$ times the ' +
     'training loss plus $(L + \\gamma)/2$ times the squared on-average model stability',
-  setting: 'Let any algorithm learn from $n$ independent examples with smooth losses that are never negative.',
-  notes:
-    'For any smooth losses that are not negative, here waves, and any algorithm: a table with a row for each sample.',
-  source: 'lei2020, Theorem 2',
 
+  setting: 'Let any algorithm learn from $n$ independent examples with smooth losses that are never negative.',
   parameters: {
     n: '1..3',
     m: '2..3',
@@ -25,7 +22,6 @@ export default theorem({
     L: '(0, inf)',
     gamma: '(0, inf)',
   },
-  testRanges: { d: '1..2', x: '[-2, 2]^(m x d)', W: '[-2, 2]^(27 x d)', L: '[0.1, 10]', gamma: '[0.01, 10]' },
   where: {
     'l(w, z)': 'L*a_z*sum_{j<=d} (1 - cos(w_j - x_{z,j}))',
     'A(s)': 'W_{1 + sum_{j<=n} m^(j - 1)*(s_j - 1)}',
@@ -51,8 +47,11 @@ export default theorem({
     gamma: '$\\gamma$ any positive number',
   },
   claim: 'E[l(A(Z), Y) - R] <= L/gamma*E[R] + (L + gamma)/2*E[mean_i |A(S_i) - A(Z)|^2]',
-  provenance: { published: 'lei2020, Theorem 2' },
   scale: 'L/1000',
+
+  source: 'lei2020, Theorem 2',
+  provenance: { published: 'lei2020, Theorem 2' },
+
   proofIdea:
     'The gap is the mean rise of an example’s loss when it is replaced. Smoothness bounds that by the gradient ' +
     'times the move, plus the squared move. And a smooth loss that is never negative has ' +
@@ -81,4 +80,8 @@ export default theorem({
       reason: 'for the absolute loss, the gap is linear in the distance of the models',
     },
   },
+  testRanges: { d: '1..2', x: '[-2, 2]^(m x d)', W: '[-2, 2]^(27 x d)', L: '[0.1, 10]', gamma: '[0.01, 10]' },
+
+  notes:
+    'For any smooth losses that are not negative, here waves, and any algorithm: a table with a row for each sample.',
 });

@@ -8,16 +8,11 @@ export default theorem({
   summary:
     'For $\\epsilon < 1$, Gaussian noise of standard deviation $\\sqrt{2\\log(1.25/\\delta)}/\\epsilon$ times the ' +
     'sensitivity is $(\\epsilon, \\delta)$-differentially private',
+
   setting:
     'Let the answers about two data sets that differ in one example each have normal noise ' +
     '$\\sqrt{2\\log(1.25/\\delta)}/\\epsilon$ times as large as what one example can change, for $\\epsilon < 1$.',
-  notes:
-    'Two data sets give the answers N(0, s^2) and N(1, s^2), in units of what one example can change. No event tells them ' +
-    'apart better than an answer above t s. The left side is exact, and far below delta: less noise would do.',
-  source: ['dwork2014, Theorem A.1', 'balle2018', 'balle2018sampling'],
-
   parameters: { eps: '[0.01, 0.999]', b: '[0.01, 7]', delta: '10^(-b)', q: '(0, 1]' },
-  testRanges: { q: '[0.001, 1]' },
   where: {
     s: 'sqrt(2*log(1.25/delta))/eps',
     t: 'eps*s + 1/(2*s)',
@@ -51,15 +46,24 @@ export default theorem({
       },
     },
     batch: {
+      summary: 'if each example is drawn with probability q, as in DP-SGD, delta and exp(eps) - 1 shrink by q',
       claim: 'q*Phi(1/s - t) + (1 - q)*Phi(-t) - (1 + q*(exp(eps) - 1))*Phi(-t) <= q*delta',
       provenance: { published: 'balle2018sampling' },
-      summary: 'if each example is drawn with probability q, as in DP-SGD, delta and exp(eps) - 1 shrink by q',
       tightness: { ratio: 0.2, on: largeDelta },
       mutants: { 'q^2*delta': { counterexample: largeDelta, reason: 'squares the sampling probability q' } },
     },
   },
+
+  source: ['dwork2014, Theorem A.1', 'balle2018', 'balle2018sampling'],
+
   proofIdea:
     'The logarithm of the ratio of the two densities is itself normal. With this much noise, its tail beyond ' +
     '$\\epsilon$ is below $\\delta$.',
+
   examples: smallDelta,
+  testRanges: { q: '[0.001, 1]' },
+
+  notes:
+    'Two data sets give the answers N(0, s^2) and N(1, s^2), in units of what one example can change. No event tells them ' +
+    'apart better than an answer above t s. The left side is exact, and far below delta: less noise would do.',
 });

@@ -9,13 +9,10 @@ export default theorem({
   summary:
     'For any algorithm, the expected generalization gap equals the expected increase of the loss on a ' +
     'training example when that example is replaced',
+
   setting:
     'Let any algorithm learn from a sample $Z$ of independent examples from one distribution, and let $S_i$ have a ' +
     'fresh example $Y$ instead of $Z_i$.',
-  notes:
-    'For any algorithm and loss: here any table of losses, with a row for each sample from three possible examples.',
-  source: ['bousquet2002', 'shalev2010'],
-
   parameters: { n: '1..3', c: '[0, 1]^(27 x 3)' },
   where: {
     'Z_{i<=n}': '~ 1..3',
@@ -32,8 +29,11 @@ export default theorem({
     c: 'any table',
   },
   claim: 'E[l(Z, Y) - mean_i l(Z, Z_i)] = E[mean_i (l(S_i, Z_i) - l(Z, Z_i))]',
-  provenance: { published: 'bousquet2002' },
   scale: '1',
+
+  source: ['bousquet2002', 'shalev2010'],
+  provenance: { published: 'bousquet2002' },
+
   proofIdea:
     'Swapping an example with a fresh one does not change their joint distribution. So the risk of the model is the ' +
     'mean loss on $Z_i$ of the model that has not seen it.',
@@ -52,4 +52,7 @@ export default theorem({
       reason: 'with copies of one example, a replaced example still occurs in the training set',
     },
   },
+
+  notes:
+    'For any algorithm and loss: here any table of losses, with a row for each sample from three possible examples.',
 });

@@ -14,7 +14,6 @@ const opposedLosses = on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] 
 export default theorem({
   title: 'Stability of RMSProp and AdaGrad within one epoch',
   summary: 'On $n$ examples with any losses in $[0, B]$, $k$ steps are uniformly stable with $\\epsilon \\le 2Bk/n$',
-  source: 'lei2023, Theorem 16 and Corollary 17',
 
   assumes: ['lipschitz(G)@each', 'uniform-sampling'],
   method: simplifiedRmsProp,
@@ -32,8 +31,8 @@ export default theorem({
       mutants: { '2*B*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n' },
     },
     gap: {
-      claim: 'E[genGap] <= alpha*G*sqrt(d)*k*(k + 1)/n',
       summary: 'the expected generalization gap on unbounded losses',
+      claim: 'E[genGap] <= alpha*G*sqrt(d)*k*(k + 1)/n',
       provenance: {
         derived:
           'A step changes each coordinate by at most alpha. Step t differs between the two runs only if the replaced example was among the first t draws, which has probability at most t/n. Sum over t <= k, and multiply by G.',
@@ -47,8 +46,11 @@ export default theorem({
     },
   },
 
+  source: 'lei2023, Theorem 16 and Corollary 17',
+
   proofIdea:
     'The two runs are equal until the replaced example is drawn. In $k$ steps, this has probability at most $k/n$.',
+
   without: {
     'one example in each step': {
       method: 'x+ = x - alpha*∇f(x)/sqrt(c + ∇f(x)^2)',

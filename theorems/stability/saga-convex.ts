@@ -8,7 +8,6 @@ export default theorem({
   title: 'Stability of SAGA, smooth convex',
   summary:
     'For $\\eta \\le \\frac{1}{2L}$, the expected generalization gap is at most $G^2\\eta(2T/n + \\sqrt{8 + 16T/n})$',
-  source: ['hardt2016, for the argument', 'defazio2014, for the method'],
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   method: saga,
@@ -28,8 +27,12 @@ export default theorem({
       mutants: { 'G*eta*k/n': { counterexample: opposedLosses, reason: 'claims half the bound of SGD' } },
     },
   },
+
+  source: ['hardt2016, for the argument', 'defazio2014, for the method'],
+
   proofIdea:
     'The squared distance of the two runs plus a multiple of the squared distance of their tables grows only through the replaced example.',
+
   notes:
     'The bound is ours. At a fixed step size it does not fall to 0 with n: it stays above sqrt(8) G^2 eta, because ' +
     'the tables of the two runs differ from the start. After many epochs, its leading term is the bound of SGD.',

@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'On strongly convex, smooth, $G$-Lipschitz losses with a small step size, unnormalized SAM is uniformly stable with ' +
     '$\\epsilon \\le \\frac{2G^2}{nq}(1 - (1 - \\eta q)^T)$, where $q = \\frac{(1 + \\mu\\rho)\\mu L}{\\mu + L}$',
-  source: 'tan2025, Theorem 5',
 
   assumes: ['convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
   method: samWithWeightDecay,
@@ -29,8 +28,8 @@ export default theorem({
   },
   claims: {
     uniform: {
-      claim: 'E[G*argStability] <= 2*G^2*(1 - (1 - eta*q)^k)/(n*q)',
       summary: 'G times the distance bounds the change of any loss on the ball, with its weight decay',
+      claim: 'E[G*argStability] <= 2*G^2*(1 - (1 - eta*q)^k)/(n*q)',
       provenance: {
         derived:
           'As in the source, a step on a common example contracts the distance by 1 - eta q. The replaced example adds at most 2 eta B (1 + mu rho) <= 2 eta G, with probability 1/n. The sum of this series implies the uniform stability in its Theorem 5.',
@@ -44,9 +43,12 @@ export default theorem({
     },
   },
 
+  source: 'tan2025, Theorem 5',
+
   proofIdea:
     'A step on a common example contracts the distance of the runs by $1 - \\eta q$. The replaced example has ' +
     'probability $1/n$, and adds at most $2\\eta G$. Sum the geometric series, and multiply by $G$.',
+
   testRanges: { mu: '[0.01*K, 10*K]' },
 
   notes:

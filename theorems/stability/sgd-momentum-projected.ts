@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'On strongly convex, smooth, $G$-Lipschitz losses with $\\eta \\le \\frac{2}{L + \\mu}$, $q = \\frac{\\eta L\\mu}{L + \\mu}$ and ' +
     '$\\beta < q/3$, projected heavy-ball SGD is uniformly stable with $\\epsilon \\le \\frac{2\\eta G^2}{n(q - 3\\beta)}$',
-  source: 'ramezani2024, Theorem 18',
 
   assumes: ['convex@each', 'smooth(K)@each', 'lipschitz(B)@each'],
   method: projectedHeavyBall,
@@ -28,8 +27,8 @@ export default theorem({
   },
   claims: {
     uniform: {
-      claim: 'E[G*argStability] <= 2*eta*G^2/(n*(q - 3*beta))',
       summary: 'G times the distance bounds the change of any loss on the ball, with its weight decay',
+      claim: 'E[G*argStability] <= 2*eta*G^2/(n*(q - 3*beta))',
       provenance: {
         derived:
           'The expected distances satisfy d+ <= (1 - q + beta) d + beta d- + 2 eta B/n, so they stay below 2 eta B/(n (q - 2 beta)). This implies the uniform stability in Theorem 18 of the source.',
@@ -44,8 +43,8 @@ export default theorem({
       },
     },
     gap: {
-      claim: 'E[genGap] <= 2*eta*G^2/(n*(q - 3*beta))',
       summary: 'the expected generalization gap, which is at most the uniform stability constant',
+      claim: 'E[genGap] <= 2*eta*G^2/(n*(q - 3*beta))',
       provenance: { published: 'ramezani2024, Theorem 18', versionRead: 'JMLR 25' },
       mutants: {
         'eta*G^2/(8*n*(q - 3*beta))': 'divides the bound on the generalization gap by 16',
@@ -57,10 +56,13 @@ export default theorem({
     },
   },
 
+  source: 'ramezani2024, Theorem 18',
+
   proofIdea:
     'A gradient step contracts the distance of the runs by $1 - q$, and the projection is nonexpansive. Momentum ' +
     'adds at most $\\beta$ times the last two distances, which the contraction outweighs. The replaced example has ' +
     'probability $1/n$, and adds at most $2\\eta G$.',
+
   examples: on(opposedLosses(0.2, 12), { R: 6, n: 30 }),
   testRanges: { mu: '[0.01*K, 10*K]', R: '[0.05*B/mu, 2*B/mu]' },
 

@@ -7,13 +7,6 @@ export default theorem({
   summary:
     'With weight decay $\\mu$ and a step size so small that $\\theta < 1$, two runs of heavy-ball SGD on ' +
     'neighboring samples stay within $\\frac{2G}{\\mu n} \\cdot \\frac{1 + \\theta}{1 - \\theta}$ in expectation',
-  notes:
-    'The losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, so the uniform stability constant is G ' +
-    'times the bound. The published bound, stability/sgd-momentum-projected, needs a momentum below 1/6. This ' +
-    'one is ours, and allows any. On general convex losses, Attia and Koren show that Nesterov momentum ' +
-    'is exponentially unstable.',
-  source: ['ramezani2024', 'attia2021'],
-  tier: 'core',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   method: sgdWithWeightDecay({ lambda: 'mu', beta: 'beta' }),
@@ -34,8 +27,8 @@ export default theorem({
       },
     },
     gap: {
-      claim: 'E[genGap] <= 2*G^2/(mu*n)*(1 + theta)/(1 - theta)',
       summary: 'the expected generalization gap',
+      claim: 'E[genGap] <= 2*G^2/(mu*n)*(1 + theta)/(1 - theta)',
       provenance: {
         derived:
           'The weight decay cancels in the gap, and the f_i are G-Lipschitz. So G times the first claim bounds their uniform stability, and hence the expected gap.',
@@ -50,6 +43,9 @@ export default theorem({
       },
     },
   },
+
+  source: ['ramezani2024', 'attia2021'],
+
   proofIdea:
     'Let $d$ be the difference of the runs, and $u$ that of the points to which momentum would still carry them. ' +
     'With $\\gamma = \\eta/(1 - \\beta)$, $u$ takes plain steps of size $\\gamma$ that contract, but along ' +
@@ -57,11 +53,6 @@ export default theorem({
     '$\\beta/(1 - \\beta)$ steps of $d$, each at most $\\gamma((L + \\mu)\\|d\\| + 2G/n)$ for the largest mean of ' +
     '$\\|d\\|$ so far. So that is at most $\\theta$ times itself plus $2G(1 + \\theta)/(\\mu n)$.',
 
-  testRanges: {
-    beta: '[0, 0.95]',
-    mu: '[0.01*L, 10*L]',
-    eta: '[0.00001*(1 - beta)/(L + mu), (1 - beta)/(L + mu)]',
-  },
   without: {
     'strong convexity': {
       method: sgdWithWeightDecay({ lambda: '0*mu', beta: 'beta' }),
@@ -69,6 +60,18 @@ export default theorem({
       reason: 'on linear losses without weight decay, the distance of the runs grows with T',
     },
   },
+  testRanges: {
+    beta: '[0, 0.95]',
+    mu: '[0.01*L, 10*L]',
+    eta: '[0.00001*(1 - beta)/(L + mu), (1 - beta)/(L + mu)]',
+  },
+
+  notes:
+    'The losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, so the uniform stability constant is G ' +
+    'times the bound. The published bound, stability/sgd-momentum-projected, needs a momentum below 1/6. This ' +
+    'one is ours, and allows any. On general convex losses, Attia and Koren show that Nesterov momentum ' +
+    'is exponentially unstable.',
+  tier: 'core',
 });
 
 /** Linear losses: both examples have the loss w, and the replacement has the loss -w. */

@@ -23,18 +23,12 @@ export default theorem({
   title: 'Sharp moment bound for uniformly stable algorithms',
   summary:
     'If each $g_i$ is centered in $Z_i$, has a conditional mean of at most $M$ given $Z_i$, and has differences of at most $\\beta$ in the other variables, then $\\|\\sum_i g_i\\|_p \\le 12\\sqrt{2}\\,pn\\beta\\lceil\\log_2 n\\rceil + 4M\\sqrt{pn}$',
+
   setting:
     'Let $Z_1, \\dots, Z_n$ be independent, and let $g_i(Z)$ have mean 0 given the other variables, a mean of at ' +
     'most $M$ in absolute value given $Z_i$, and differences of at most $\\beta$ in each other variable.',
-  notes:
-    'With p = log(1/delta), this gives a generalization gap of O(beta log(n) log(1/delta) + sqrt(log(1/delta)/n)) for ' +
-    'beta-stable algorithms with bounded losses. It sharpens the bound of Feldman and Vondrak, and removes the factor ' +
-    'sqrt(n) from stability/high-probability-bousquet-elisseeff. The tests use the Rademacher chaos with which the ' +
-    'source shows that the bound is tight up to the logarithm.',
-  source: 'bousquet2020',
   computation: rademacherChaos,
   parameters: { n: '2..inf', p: '[2, inf)', M: '[0, inf)', beta: '[0, inf)' },
-  testRanges: { n: '2..200', p: '[2, 6]', M: '[0, 1]', beta: '[0, 1]' },
   symbols: {
     n: 'number of independent variables',
     p: 'order of the moment',
@@ -43,12 +37,16 @@ export default theorem({
     moment: '$\\|\\sum_i g_i\\|_p$ L_p norm of the sum',
   },
   claim: 'moment <= 12*sqrt(2)*p*n*beta*ceil(log2(n)) + 4*M*sqrt(p*n)',
+
+  source: 'bousquet2020',
   provenance: { published: 'bousquet2020' },
+
   proofIdea:
     'Split the indices recursively into halves, and write each $g_i$ as a telescoping sum of conditional ' +
     'expectations over the $\\lceil\\log_2 n\\rceil$ levels. Within a block the increments are conditionally ' +
     'independent, and McDiarmid’s inequality bounds their moments. The Marcinkiewicz-Zygmund inequality then bounds ' +
     'each level by a multiple of $pn\\beta$.',
+
   tightness: { ratio: 0.17, on: samplingTermOnly },
   mutants: {
     '4*M*sqrt(p*n) + p*sqrt(n)*beta': {
@@ -60,4 +58,11 @@ export default theorem({
       reason: 'omits the factor sqrt(n) from the sampling term',
     },
   },
+  testRanges: { n: '2..200', p: '[2, 6]', M: '[0, 1]', beta: '[0, 1]' },
+
+  notes:
+    'With p = log(1/delta), this gives a generalization gap of O(beta log(n) log(1/delta) + sqrt(log(1/delta)/n)) for ' +
+    'beta-stable algorithms with bounded losses. It sharpens the bound of Feldman and Vondrak, and removes the factor ' +
+    'sqrt(n) from stability/high-probability-bousquet-elisseeff. The tests use the Rademacher chaos with which the ' +
+    'source shows that the bound is tight up to the logarithm.',
 });

@@ -4,8 +4,6 @@ import { quadratic } from 'boundlab/scenarios';
 export default theorem({
   title: 'Asynchronous SVRG: a missing condition on the step size',
   summary: 'The contraction factor of an epoch is valid only if its inner denominator is positive',
-  notes: 'We state only the case of one component and no actual delay, in which SVRG is gradient descent.',
-  source: 'reddi2015, Theorem 2',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: ['x+ = x - eta*∇f(x)'],
@@ -24,9 +22,22 @@ export default theorem({
     theta: 'contraction factor of an epoch [1]',
   },
   claim: 'mean_{j<k} gap_j <= theta*Delta when k >= 1 and 0 < theta < 1 and b > 0',
+
+  source: 'reddi2015, Theorem 2',
   provenance: {
     derived:
       'If b > 0 and theta > 0, then 4 L eta <= a < 1. The gaps of gradient descent then fall by the factor 1 - eta mu, so their mean is at most Delta/(mu eta k).',
+  },
+
+  proofIdea:
+    'If the inner denominator is positive, then $\\theta > 0$ forces a step size below $1/(4L)$. The gaps then ' +
+    'decrease geometrically, and their mean is at most $\\Delta/(\\mu\\eta k)$.',
+
+  mutants: {
+    'theta/3*Delta': {
+      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { eta: 0.02, tau: 1, T: 100 }),
+      reason: 'divides the contraction factor by 3',
+    },
   },
   falseClaims: {
     'mean_{j<k} gap_j <= theta*Delta when k >= 1 and 0 < theta < 1': {
@@ -49,19 +60,11 @@ export default theorem({
       },
     },
   },
-  proofIdea:
-    'If the inner denominator is positive, then $\\theta > 0$ forces a step size below $1/(4L)$. The gaps then ' +
-    'decrease geometrically, and their mean is at most $\\Delta/(\\mu\\eta k)$.',
-
-  testRanges: { eta: '[0.02/L, 0.1/L]', T: '1..400' },
   examples: [
     on(quadratic({ spectrum: [1], start: [1] }), { eta: 0.05, tau: 1, T: 100 }),
     on(quadratic({ spectrum: [1], start: [1] }), { eta: 0.1, tau: 20, T: 2 }),
   ],
-  mutants: {
-    'theta/3*Delta': {
-      counterexample: on(quadratic({ spectrum: [1], start: [1] }), { eta: 0.02, tau: 1, T: 100 }),
-      reason: 'divides the contraction factor by 3',
-    },
-  },
+  testRanges: { eta: '[0.02/L, 0.1/L]', T: '1..400' },
+
+  notes: 'We state only the case of one component and no actual delay, in which SVRG is gradient descent.',
 });

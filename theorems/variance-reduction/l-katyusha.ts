@@ -19,8 +19,7 @@ export default theorem({
   summary:
     'On a strongly convex sum of $n$ smooth components, accuracy $\\varepsilon$ takes $O((n + ' +
     '\\sqrt{n\\kappa})\\log(1/\\varepsilon))$ gradients',
-  notes: 'The reference point w, whose full gradient is known, is updated with probability 1/n.',
-  source: 'kovalev2020',
+
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'strongly-convex(mu)', 'minimizer'],
   method: [
     'i ~ 1..n',
@@ -31,7 +30,6 @@ export default theorem({
     'w+ = x if c = 1 else w',
   ],
   parameters: { theta: 'min(sqrt(2*n*mu/(3*L)), 1/2)', eta: '1/(3*theta)' },
-  testRanges: { T: '1..2' },
   where: {
     Z: '(L + eta*mu)/(2*eta)*|z - x*|^2',
     Y: '(f(x) - f*)/theta',
@@ -58,21 +56,28 @@ export default theorem({
       },
     },
     step: {
+      summary: 'since each part shrinks by a factor of its own',
       claim: 'E[V+] <= Z/(1 + eta*mu/L) + (1 - theta/2)*Y + (1 - theta/(n*(1 + theta)))*W',
       provenance: { published: 'kovalev2020' },
-      summary: 'since each part shrinks by a factor of its own',
       mutants: { '0.95*(Z/(1 + eta*mu/L) + (1 - theta/2)*Y + (1 - theta/(n*(1 + theta)))*W)': '0.95 times the bound' },
     },
   },
+
+  source: 'kovalev2020',
+
   proofIdea:
     'The variance of the estimate is bounded by how far the loss at the reference lies above the tangent plane at ' +
     'the query. Pulling the query towards the reference gives exactly that term with the other sign. The rest is ' +
     'Nesterov’s potential, each of whose parts shrinks by $q$ at least.',
-  examples: oneLargeCurvature,
+
   without: {
     smooth: {
       counterexample: on(oneLargeCurvature, { L: 0.1, mu: 0.1 }),
       reason: 'the curvature is ten times the assumed L',
     },
   },
+  examples: oneLargeCurvature,
+  testRanges: { T: '1..2' },
+
+  notes: 'The reference point w, whose full gradient is known, is updated with probability 1/n.',
 });

@@ -22,19 +22,17 @@ export default theorem({
   summary:
     'With step size $\\frac{1}{6L}$ and a reference point that is updated with probability $1/m$, the linear rate ' +
     'is $\\max(1 - \\frac{\\mu}{6L}, 1 - \\frac{1}{2m})$',
-  notes:
-    'The reference point w is renewed with probability 1/m in each step; its spread is mean_i |∇f_i(w) - ' +
-    '∇f_i(x*)|^2. With m = n each factor 10 in accuracy takes of the order n + L/mu gradients.',
-  source: 'kovalev2020, Theorem 5',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'strongly-convex(mu)', 'minimizer'],
   method: looplessSvrg,
   parameters: { m: '2..inf', eta: '1/(6*L)' },
-  testRanges: { T: '1..4', m: '2..4' },
   symbols: { m: 'steps between full gradients, in the mean' },
   claim:
     'E[distSquared + 4*eta^2*m*referenceSpread] <= max(1 - eta*mu, 1 - 1/(2*m))^k*(D^2 + 4*eta^2*m*referenceSpread0)',
+
+  source: 'kovalev2020, Theorem 5',
   provenance: { published: 'kovalev2020, Theorem 5' },
+
   proofIdea:
     'The second moment of the step is bounded by the gap and by the spread of the gradients at the reference point ' +
     'around those at $x^*$. With probability $1/m$ the reference point is renewed, so that spread contracts and ' +
@@ -66,4 +64,9 @@ export default theorem({
       reason: 'the curvature is 20 times the assumed L',
     },
   },
+  testRanges: { T: '1..4', m: '2..4' },
+
+  notes:
+    'The reference point w is renewed with probability 1/m in each step; its spread is mean_i |∇f_i(w) - ' +
+    '∇f_i(x*)|^2. With m = n each factor 10 in accuracy takes of the order n + L/mu gradients.',
 });

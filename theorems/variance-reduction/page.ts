@@ -10,23 +10,20 @@ export default theorem({
   summary:
     'With a full gradient with probability $1/m$ and $\\eta \\le 1/(L(1 + \\sqrt{(m - 1)/b}))$, the mean squared ' +
     'gradient norm is at most $\\frac{2\\Delta}{\\eta k}$ in expectation',
-  notes:
-    'The estimate v is the full gradient with probability 1/m, and else follows its change on b samples. With m and ' +
-    'b near sqrt(n), a mean squared gradient of epsilon takes the order of n + sqrt(n) L Delta/epsilon gradients of ' +
-    'components.',
-  source: 'li2021page, Theorem 1',
 
   assumes: ['finite-sum(n)', 'mean-squared-smooth(L)', 'bounded-below'],
   method: page,
   parameters: { m: '1..inf', b: '1..2', h: '(0, 1]', eta: 'h/(L*(1 + sqrt((m - 1)/b)))' },
-  testRanges: { T: '1..4', m: '1..4' },
   symbols: {
     m: 'steps from one full gradient to the next, in the mean',
     b: 'size of the batch',
     h: 'step size as a fraction of the largest admissible one',
   },
   claim: 'E[meanGradSquared] <= 2*Delta/(eta*k) when k >= 1',
+
+  source: 'li2021page, Theorem 1',
   provenance: { published: 'li2021page, Theorem 1' },
+
   proof: {
     from: 1,
     each: ['b'],
@@ -48,4 +45,10 @@ export default theorem({
       reason: 'with a step size near 2/L, the iterates oscillate and converge slowly',
     },
   },
+  testRanges: { T: '1..4', m: '1..4' },
+
+  notes:
+    'The estimate v is the full gradient with probability 1/m, and else follows its change on b samples. With m and ' +
+    'b near sqrt(n), a mean squared gradient of epsilon takes the order of n + sqrt(n) L Delta/epsilon gradients of ' +
+    'components.',
 });

@@ -8,9 +8,6 @@ export default theorem({
   summary:
     'For $n$ convex $L$-smooth components, SAG with step size $\\frac{1}{16 L}$ has an expected gap of $O(n/k)$ at ' +
     'the average iterate, and the linear rate $1 - \\min(\\frac{\\mu}{16 L}, \\frac{1}{8n})$ under strong convexity',
-  notes: 'The table of gradients is initialized with zeros.',
-  source: 'schmidt2017, Theorem 1',
-  tier: 'core',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'minimizer', 'variance-at-minimizer(sigma2)'],
   method: sag,
@@ -24,8 +21,8 @@ export default theorem({
       mutants: { '0.2*n/k*start': 'divides the bound by 160' },
     },
     linear: {
-      claim: 'E[gap] <= (1 - min(mu/(16*L), 1/(8*n)))^k*start',
       assumes: ['strongly-convex(mu)'],
+      claim: 'E[gap] <= (1 - min(mu/(16*L), 1/(8*n)))^k*start',
       provenance: { published: 'schmidt2017, Theorem 1' },
       tightness: { ratio: 0.3, on: on(identicalComponents(4), { T: 1 }) },
       mutants: {
@@ -34,18 +31,24 @@ export default theorem({
       },
     },
   },
+
+  source: 'schmidt2017, Theorem 1',
+
   proofIdea:
     'A potential adds the gap to a quadratic form in the distance and the errors of the table. Its coefficients ' +
     'were found with a computer, so that it decreases by a multiple of the gap in each step.',
 
-  testRanges: { T: '1..4' },
-  examples: [on(identicalComponents(2), { T: 40 }), on(identicalComponents(2), { T: 400 })],
   without: {
     smooth: {
       counterexample: on(identicalComponents(4), { T: 4, L: 0.005 }),
       reason: 'the curvature is 200 times the assumed L',
     },
   },
+  examples: [on(identicalComponents(2), { T: 40 }), on(identicalComponents(2), { T: 400 })],
+  testRanges: { T: '1..4' },
+
+  notes: 'The table of gradients is initialized with zeros.',
+  tier: 'core',
 });
 
 function identicalComponents(n: number) {

@@ -6,17 +6,19 @@ export default theorem({
   title: 'SAGA under the PL inequality: linear rate',
   summary:
     'With $n$ smooth components, which need not be convex, and $\\eta \\le \\frac{1}{3Ln^{2/3}}$, the expected gap is at most $(1 - \\min(\\eta\\mu, \\frac{1}{4n}))^k\\Delta$',
-  source: 'reddi2016, for the same complexity of SVRG',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'pl(mu)', 'minimizer'],
   method: saga,
   where: ['0 < eta <= 1/(3*L*n^(2/3))'],
   claim: 'E[gap] <= (1 - min(eta*mu, 1/(4*n)))^k*Delta',
+
+  source: 'reddi2016, for the same complexity of SVRG',
   provenance: { derived: 'docs/explanation/derivations.md#saga-under-the-pl-inequality' },
 
   proofIdea:
     'The noise of a step is at most $L$ times the distance to the points of the table. Each step renews one of the $n$ ' +
     'points, so the mean squared distance contracts, up to a multiple of the squared gradient. Half of the descent pays for that.',
+
   mutants: {
     '(1 - eta*mu)^(3*k)*Delta': {
       counterexample: opposed(1, 3),

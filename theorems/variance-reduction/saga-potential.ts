@@ -33,9 +33,6 @@ export default theorem({
   summary:
     'With $\\eta = \\frac{1}{2(\\mu n + L)}$, one step from any table multiplies the expected Lyapunov function by ' +
     'at most $1 - \\eta\\mu$',
-  notes:
-    'V = c |x - x*|^2 + mean_i (f_i(z_i) - f_i(x*) - <∇f_i(x*), z_i - x*>), where the table holds the gradients at the points z_i. As the bound holds from any table it can be repeated: each factor 10 in accuracy takes of the order n + L/mu gradients. The factor is attained.',
-  source: 'defazio2014, Theorem 1',
 
   assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer', 'stored-points'],
   method: sagaFromMemory,
@@ -48,7 +45,10 @@ export default theorem({
     c: 'weight of the distance',
   },
   claim: 'E[V] <= (1 - eta*mu)*V0 when k == 1',
+
+  source: 'defazio2014, Theorem 1',
   provenance: { published: 'defazio2014, Theorem 1' },
+
   proof: {
     assuming: ['mu < L'],
     conclusion: {
@@ -80,4 +80,7 @@ export default theorem({
       reason: 'with a quarter of the weight, the table term grows by more than the distance term decreases',
     },
   },
+
+  notes:
+    'V = c |x - x*|^2 + mean_i (f_i(z_i) - f_i(x*) - <∇f_i(x*), z_i - x*>), where the table holds the gradients at the points z_i. As the bound holds from any table it can be repeated: each factor 10 in accuracy takes of the order n + L/mu gradients. The factor is attained.',
 });

@@ -8,12 +8,6 @@ export default theorem({
   summary:
     'For $n$ components that are $\\mu$-strongly convex and $L$-smooth, SAGA with step size $\\frac{1}{3L}$ ' +
     'converges in mean square at the rate $1 - \\min(\\frac{1}{4n}, \\frac{\\mu}{3L})$',
-  notes:
-    'The table is initialized with the gradients at x_0. Accuracy eps takes O((n + L/mu) log(1/eps)) gradients, ' +
-    'and the step size does not depend on mu. For the step size 1/(2 (mu n + L)), see ' +
-    'variance-reduction/saga-potential.',
-  source: 'defazio2014, Section 2',
-  tier: 'core',
 
   assumes: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer'],
   method: saga,
@@ -23,16 +17,17 @@ export default theorem({
     memory: '$m$ weight of the initial error of the gradient table',
   },
   claim: 'E[distSquared] <= (1 - rate)^k*(D^2 + memory*Delta)',
+
+  source: 'defazio2014, Section 2',
   provenance: {
     published: 'defazio2014, Section 2',
     versionRead: 'arXiv v3; the preprint of July 2014 has other constants',
   },
+
   proofIdea:
     'The variance of a step is bounded by how far the new gradients and those in the table are from the gradients ' +
     'at $x^*$. A step renews each entry of the table with probability $1/n$, so the error of the table contracts. A ' +
     'weighted sum of it and the squared distance contracts.',
-
-  testRanges: { T: '1..8' },
   proof: {
     assuming: ['mu < L'],
     invariant: '|x - x*|^2 + eta*(1 - eta*mu)*n/L*mean_i |t_i - ∇f_i(x*)|^2 <= (1 - rate)^k*(D^2 + memory*Delta)',
@@ -45,6 +40,7 @@ export default theorem({
       'square(x - x*)': 'mu/(3*L) - rate',
     },
   },
+
   tightness: { ratio: 0.98, on: on(smallestCurvature(0.1, 10), { T: 5 }) },
   mutants: {
     '(1 - 2.5*rate)^k*(D^2 + memory*Delta)': 'claims 2.5 times the decrease per iteration',
@@ -64,6 +60,13 @@ export default theorem({
       reason: 'the curvature is 20 times the assumed L, so every step overshoots',
     },
   },
+  testRanges: { T: '1..8' },
+
+  notes:
+    'The table is initialized with the gradients at x_0. Accuracy eps takes O((n + L/mu) log(1/eps)) gradients, ' +
+    'and the step size does not depend on mu. For the step size 1/(2 (mu n + L)), see ' +
+    'variance-reduction/saga-potential.',
+  tier: 'core',
 });
 
 /** Quadratic components with the minimizer 0 and one row of eigenvalues each, started at the first unit vector. */

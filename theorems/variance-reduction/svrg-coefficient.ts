@@ -5,19 +5,16 @@ export default theorem({
   summary:
     'If old and new gradients have the correlation $r$, the best coefficient of the control variate reduces the ' +
     'variance by the factor $1 - r^2$',
+
   setting:
     'Let a multiple of an example’s old gradient be taken from its new one. The left side is the variance that ' +
     'remains.',
-  notes: 'The best weight of the old gradients is r sqrt(V(g)/V(h)); plain SVRG has 1. For one weight of the model.',
-  source: 'yin2023',
-
   parameters: { n: '2..inf', g: '(-inf, inf)^n', h: '(-inf, inf)^n', alpha: '(-inf, inf)' },
-  testRanges: { n: '2..6', g: '[-3, 3]^n', h: '[-3, 3]^n', alpha: '[-2, 2]' },
-  when: ['V(g) > 0.01', 'V(h) > 0.01'],
   where: {
     'V(v)': 'mean_{i<=n} (v_i - mean_{j<=n} v_j)^2',
     r: '(mean_i g_i*h_i - (mean_i g_i)*(mean_i h_i))/sqrt(V(g)*V(h))',
   },
+  when: ['V(g) > 0.01', 'V(h) > 0.01'],
   symbols: {
     n: 'examples',
     g: 'their gradients',
@@ -29,8 +26,8 @@ export default theorem({
   claims: {
     best: {
       claim: 'V(g - alpha*h) >= (1 - r^2)*V(g)',
-      provenance: { published: 'yin2023' },
       scale: 'V(g)',
+      provenance: { published: 'yin2023' },
       tightness: { ratio: 1, on: on({ g: [1, -1, 0, 0], h: [1, -1, 1, -1], alpha: 0.5 }) },
       mutants: {
         'V(g)/2': {
@@ -48,8 +45,15 @@ export default theorem({
       },
     },
   },
+
+  source: 'yin2023',
+
   proofIdea:
     'The variance is a quadratic function of the weight of the old gradients. It is least at $r\\sqrt{V(g)/V(h)}$, ' +
     'as in linear regression.',
+
   examples: on({ g: [1.3, -1.3, 0, 0], h: [1, -1, 1.7, -1.7], alpha: 1 }),
+  testRanges: { n: '2..6', g: '[-3, 3]^n', h: '[-3, 3]^n', alpha: '[-2, 2]' },
+
+  notes: 'The best weight of the old gradients is r sqrt(V(g)/V(h)); plain SVRG has 1. For one weight of the model.',
 });

@@ -5,9 +5,6 @@ export default theorem({
   title: 'SVRG with its inner loop written out',
   summary:
     'After $s$ epochs of $m$ steps, the expected gap is at most $\\alpha^s$ times the initial one, with $\\alpha = \\frac{1/(\\mu\\eta m) + 2L\\eta}{1 - 2L\\eta}$',
-  notes:
-    'The method is a system of indexed equations, as in the source. For the same bound with a proof, see variance-reduction/svrg.',
-  source: 'johnson2013, Theorem 1',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'strongly-convex(mu)'],
   method: [
@@ -18,14 +15,17 @@ export default theorem({
     'x_{s+1} = y_{s,j_s}',
   ],
   where: ['0 < eta < 1/(2*L)', 'm ∈ ℕ', 'alpha = (1/(mu*eta*m) + 2*L*eta)/(1 - 2*L*eta)'],
-  testRanges: { m: '5..40', T: '1..3' },
-  claim: 'E[f(x_s) - f*] <= alpha^s*(f(x_0) - f*)',
-  provenance: { published: 'johnson2013, Theorem 1' },
   symbols: { m: 'steps in an epoch', alpha: '$\\alpha$ contraction factor of an epoch' },
+  claim: 'E[f(x_s) - f*] <= alpha^s*(f(x_0) - f*)',
+
+  source: 'johnson2013, Theorem 1',
+  provenance: { published: 'johnson2013, Theorem 1' },
+
   proofIdea:
     'The variance of a step is at most $4L$ times the sum of the gaps at the inner iterate and at the snapshot. ' +
     'Summing the decrease of the squared distance over an epoch bounds the mean gap of its iterates. Strong ' +
     'convexity bounds the initial squared distance by the gap of the snapshot.',
+
   mutants: {
     '(2*L*eta/(1 - 2*L*eta))^s*(f(x_0) - f*)': {
       counterexample: on(
@@ -35,4 +35,8 @@ export default theorem({
       reason: 'omits the term with the length of the epoch',
     },
   },
+  testRanges: { m: '5..40', T: '1..3' },
+
+  notes:
+    'The method is a system of indexed equations, as in the source. For the same bound with a proof, see variance-reduction/svrg.',
 });

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'For convex $L$-smooth components with a $\\mu$-strongly convex mean, each epoch of $m$ steps multiplies the ' +
     'expected gap by at most $\\frac{1}{\\mu\\eta(1 - 2L\\eta)m} + \\frac{2L\\eta}{1 - 2L\\eta}$',
-  notes:
-    'The next snapshot is a random inner iterate. The factor is below 1 only for eta < 1/(4L) and long enough ' +
-    'epochs; with eta = 1/(10L) and m = 50 L/mu it is 1/2.',
-  source: 'johnson2013, Theorem 1',
-  tier: 'core',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'strongly-convex(mu)', 'minimizer'],
   method: svrg,
@@ -52,14 +47,21 @@ export default theorem({
     },
   },
 
-  testRanges: { T: '1', m: '2..64' },
-  examples: scalarQuadratics([1, 0.5], { eta: '0.05/L', m: 64 }),
+  source: 'johnson2013, Theorem 1',
+
   without: {
     'strongly-convex': {
       counterexample: on(scalarQuadratics([0.1, 0.1], { eta: '0.2/L', m: 4 }), { mu: 100, L: 1 }),
       reason: 'the assumed mu is 1,000 times the true one',
     },
   },
+  examples: scalarQuadratics([1, 0.5], { eta: '0.05/L', m: 64 }),
+  testRanges: { T: '1', m: '2..64' },
+
+  notes:
+    'The next snapshot is a random inner iterate. The factor is below 1 only for eta < 1/(4L) and long enough ' +
+    'epochs; with eta = 1/(10L) and m = 50 L/mu it is 1/2.',
+  tier: 'core',
 });
 
 /** A sum of one-dimensional quadratics with the minimizer 0, started at 1. */

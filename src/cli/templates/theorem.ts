@@ -10,7 +10,6 @@ const worstCase = (h: number, T: number) => on(huber({ L: 1, kink: 1 / (2 * T * 
 export default theorem({
   title: 'my-bound: gradient descent, convex',
   summary: 'With step size h/L and h <= 1, the optimality gap decreases as O(1/k).',
-  source: 'notes: where the claim is published, or how it was derived',
 
   // The assumptions. Their constants, such as L, can be used in the formulas below.
   assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -23,6 +22,8 @@ export default theorem({
   // Predefined symbols: D = |x_0 - x*|, Delta = f(x_0) - f*, the dimension d and the horizon T.
   // Other forms: 'E[gap] <= ...', 'P[gap <= ...] >= 1 - delta', '... when k >= 1'.
   claim: 'gap <= L*D^2 / (4*k*h + 2)',
+
+  source: 'notes: where the claim is published, or how it was derived',
 
   // Optional test cases on which measured/bound reaches a ratio. With 1, a bound that is 0.1% smaller must be refuted.
   tightness: { ratio: 1, on: [worstCase(1, 10), worstCase(0.5, 4)] },

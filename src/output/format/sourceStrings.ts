@@ -14,6 +14,8 @@ export interface SourceString {
   readonly field?: string;
   /** Whether the literal is the entire value of that property. */
   readonly isFieldValue: boolean;
+  /** All properties of the object that has that property, each with the offset of its end. */
+  readonly siblings: readonly { readonly name: string; readonly end: number }[];
 }
 
 /** The fields of Babel's syntax tree that are read here. */
@@ -23,8 +25,11 @@ interface SyntaxNode {
   readonly end: number;
   readonly key?: { readonly name?: string; readonly value?: string };
   readonly value?: unknown;
+  readonly properties?: readonly SyntaxNode[];
   readonly expressions?: readonly unknown[];
 }
+
+const nameOf = ({ key }: SyntaxNode): string => key?.name ?? key?.value ?? '';
 
 /**
  * Lists the string literals of a module, except for the keys of properties.
@@ -33,15 +38,18 @@ interface SyntaxNode {
  * @throws {@link InstanceError} if the text is not a TypeScript module.
  */
 export function sourceStrings(path: string, text: string): SourceString[] {
-  const visit = (value: unknown, property?: SyntaxNode): SourceString[] => {
+  const visit = (value: unknown, property?: SyntaxNode, properties: readonly SyntaxNode[] = []): SourceString[] => {
     if (typeof value !== 'object' || value === null) return [];
     const node = value as SyntaxNode;
-    if (node.type === 'ObjectProperty') return visit(node.value, node);
+    if (node.type === 'ObjectProperty') return visit(node.value, node, properties);
     const isString = node.type === 'StringLiteral' || (node.type === 'TemplateLiteral' && !node.expressions?.length);
-    if (!isString) return Object.values(node).flatMap((child) => visit(child, property));
+    if (!isString) return Object.values(node).flatMap((child) => visit(child, property, node.properties ?? properties));
     const { start, end } = node;
-    const field = property?.key?.name ?? property?.key?.value;
-    return [{ start, end, raw: text.slice(start + 1, end - 1), field, isFieldValue: property?.value === node }];
+    const field = property && nameOf(property);
+    const siblings = properties.map((sibling) => ({ name: nameOf(sibling), end: sibling.end }));
+    return [
+      { start, end, raw: text.slice(start + 1, end - 1), field, siblings, isFieldValue: property?.value === node },
+    ];
   };
   return visit(parseModule(path, text));
 }

@@ -5,7 +5,7 @@ import { InstanceError } from '../../common/errors.js';
 import { formulaText } from '../../language/print/formula.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import type { Proof } from '../../model/definitions/proof.js';
-import { PROVENANCE_FIELDS } from '../../model/reader/theoremSpec.js';
+import { FIELD_ORDER, PROVENANCE_FIELDS } from '../../model/reader/theoremSpec.js';
 import { claimText } from '../../model/simulation/describe.js';
 import { sourceStrings } from './sourceStrings.js';
 
@@ -61,7 +61,7 @@ export function insertAnswer(path: string, text: string, answer: AskResult): str
 }
 
 /**
- * Adds the field `proof` after a claim in the source of a theorem.
+ * Adds the field `proof` to a claim in the source of a theorem, at its place in the order of the fields.
  *
  * @param path - The name of the file in error messages.
  * @throws {@link InstanceError} unless the claim occurs exactly once.
@@ -86,7 +86,8 @@ export function insertProof(
       problem: `cannot insert the proof, because the text of the claim occurs ${matches.length} times in the file`,
       advice: `Add the proof by hand: proof: ${field}`,
     });
-  const [{ end }] = matches;
+  const earlier = FIELD_ORDER.slice(0, FIELD_ORDER.indexOf('proof'));
+  const { end } = matches[0].siblings.findLast(({ name }) => earlier.includes(name))!;
   const rest = text.slice(text[end] === ',' ? end + 1 : end);
   const comma = rest.trimStart().startsWith(',') ? '' : ',';
   return `${text.slice(0, end)},\n  proof: ${field}${comma}${rest}`;

@@ -23,6 +23,13 @@ it('adds a proof after the claim, and not after its copy in a comment', () => {
   );
 });
 
+it('adds a proof between the source of the claim and its evidence', () => {
+  const [claim] = theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' }).claims;
+  const file = (proof: string): string =>
+    `theorem({ claims: { a: { claim: 'a^2 <= a', provenance: { derived: 'a <= 1' },${proof} mutants } }, source });`;
+  expect(insertProof('a.ts', file(''), claim, [])).toBe(file('\n  proof: [],'));
+});
+
 it('rejects a file with a syntax error', () => {
   expect(() => insertAnswer('a.ts', "theorem({ claim: 'gap <= ?'", answer)).toThrow(/cannot parse the file/);
 });
