@@ -9,7 +9,6 @@ import type { Claim } from '../../src/model/definitions/claim.js';
 import { citation } from '../../src/model/definitions/reference.js';
 import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { hasFact } from '../../src/model/problems/assumption.js';
-import { specOf } from '../../src/model/reader/theorem.js';
 import { effortOf } from '../../src/model/simulation/effort.js';
 import { drawTestCase } from '../../src/model/simulation/generateTestCase.js';
 import { theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
@@ -50,34 +49,10 @@ it('can typeset the formulas of every summary', () => {
   }
 });
 
-it('states each core theorem before its evidence', () => {
-  const statement = ['assumes', 'method', 'computation', 'parameters', 'where', 'when', 'claim', 'claims'];
-  const evidence = [
-    'testRanges',
-    'proof',
-    'proofSketch',
-    'attainedAt',
-    'tightness',
-    'examples',
-    'mutants',
-    'without',
-    'experiment',
-  ];
-  for (const id of core) {
-    const spec = specOf(theorems[id])!;
-    for (const part of [spec, ...Object.values(spec.claims ?? {})]) {
-      const fields = Object.keys(part);
-      const statementEnd = fields.findLastIndex((field) => statement.includes(field));
-      const misplaced = fields.slice(0, statementEnd).filter((field) => evidence.includes(field));
-      expect(misplaced, `${id}: Move ${misplaced.join(', ')} below the statement.`).toEqual([]);
-    }
-  }
-});
-
 describe('the standing of a claim', () => {
   it('is declared unless the claim has a proof', () => {
     const undeclared = standings.filter(({ standing, proof }) => !standing && !proof);
-    expectNone(undeclared, 'Give each claim a `standing` or a `proof`.');
+    expectNone(undeclared, 'Give each claim a `provenance` or a `proof`.');
   });
 
   it('is published, derived or proved for at least one claim of each theorem', () => {
@@ -89,19 +64,19 @@ describe('the standing of a claim', () => {
   it('is declared for the first claim of a core theorem, even with a proof', () => {
     const firstClaims = core.flatMap((id) => standings.find((claim) => claim.id === id) ?? []);
     const undeclared = firstClaims.filter(({ standing }) => !standing);
-    expectNone(undeclared, 'Give the first claim a `standing`.');
+    expectNone(undeclared, 'Give the first claim a `provenance`.');
   });
 
   it('is not "conjectured" if the claim has a proof', () => {
     const proved = standings.filter(({ standing, proof }) => standing?.kind === 'conjectured' && proof);
-    expectNone(proved, 'Change the `standing` of the proved claim.');
+    expectNone(proved, 'Change the `provenance` of the proved claim.');
   });
 
   it('has a proof and a source that was seen if its hypotheses are weaker than the published ones', () => {
     const unsupported = standings.filter(
       ({ standing, proof }) => standing?.kind === 'published' && standing.differs && !(proof && standing.seen),
     );
-    expectNone(unsupported, 'Give a claim with `differs` a `proof` and `seen`, or derive it.');
+    expectNone(unsupported, 'Give a claim with `weakerHypotheses` a `proof` and `versionRead`, or derive it.');
   });
 
   it("cites one of the theorem's sources if the claim is published", () => {
@@ -124,7 +99,7 @@ describe('the standing of a claim', () => {
       return !derivationHtml(claim) && !claim.proof;
     });
     expect(ours).not.toHaveLength(0);
-    expectNone(unexplained, 'Give the claim a `derived:` standing.');
+    expectNone(unexplained, 'Give the claim a `provenance` with `derived`.');
   });
 });
 

@@ -10,7 +10,6 @@ export default theorem({
   summary:
     'For convex losses with bounded gradients on a box, AMSGrad with step sizes $\\alpha/\\sqrt{t}$ and a constant ' +
     '$\\beta_1 < \\sqrt{\\beta_2}$ has regret $O(\\sqrt{k \\log k})$',
-  source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
 
   assumes: ['online-losses', 'box(Dinf)'],
   method: onlineAmsGrad(UNCORRECTED),
@@ -22,8 +21,8 @@ export default theorem({
     momentum: {
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - gamma)))*Q when k >= 1 and Q > 0',
-      standing: 'alacaoglu2020, Theorem 1',
-      tightness: { 0.7: on(corner(), { alpha: '0.7*Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
+      provenance: { published: 'alacaoglu2020, Theorem 1' },
+      tightness: { ratio: 0.7, on: on(corner(), { alpha: '0.7*Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
       mutants: {
         'Dinf^2*sqrt(k)/(2*alpha*(1 - beta1))*|sqrt(v)|_1': 'omits the term proportional to the step size alpha',
         'alpha*sqrt((1 + log(k))/((1 - beta2)*(1 - gamma)))*Q': 'omits the term of the diameter Dinf',
@@ -47,19 +46,22 @@ export default theorem({
       },
     },
     plain: {
+      summary: 'without momentum, half of the second term suffices',
       claim:
         'regret <= Dinf^2*sqrt(k)/(2*alpha)*|sqrt(v)|_1 + alpha*sqrt((1 + log(k))/(1 - beta2))*Q/2 when k >= 1 and Q > 0 and beta1 == 0',
-      summary: 'without momentum, half of the second term suffices',
-      standing: 'conjectured',
-      attainedAt: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }),
+      provenance: { conjectured: true },
+      tightness: { ratio: 1, on: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75 }) },
     },
   },
+
+  source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
 
   proofIdea:
     'Write each gradient as a difference of two successive momenta: up to terms that telescope, the regret is that ' +
     'against the momenta. Expand the squared distance to the fixed decision in the metric of the step; as the ' +
     'maximum keeps the steps from growing, these terms telescope too. The squared steps add up to a harmonic sum ' +
     'under a square root, which gives the logarithm.',
+
   examples: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75, T: 60 }),
   testRanges: {
     T: '1..60',

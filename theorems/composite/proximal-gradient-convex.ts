@@ -7,17 +7,14 @@ export default theorem({
   summary:
     'For an $L$-smooth convex $f$ and a closed convex $h$, step size $1/L$ gives a gap of at most $\\frac{L ' +
     'D^2}{4k}$',
-  notes:
-    'This tight bound is half of the classical bound L D^2/(2k) of Beck and Teboulle. Without h, the tight bound ' +
-    'is L D^2/(4k + 2).',
-  source: ['teboulle2023', 'beck2009, Theorem 3.1', 'taylor2017composite'],
-  tier: 'core',
 
   assumes: ['convex', 'smooth(L)', 'composite'],
   method: proximalGradient,
   parameters: { eta: '1/L' },
   claim: 'gap <= L*D^2 / (4*k) when k >= 1',
-  standing: 'teboulle2023',
+
+  source: ['teboulle2023', 'beck2009, Theorem 3.1', 'taylor2017composite'],
+  provenance: { published: 'teboulle2023' },
 
   // s is the subgradient of the regularizer that the last proximal step produced.
   proof: {
@@ -35,8 +32,9 @@ export default theorem({
     },
     conclusion: { scale: '4*k', 'interpolation(x, x*)': '2*k', 'convex@h(x, x*)': '2*k' },
   },
+
   // A linear function on which T iterations cover half of the distance to the constraint.
-  attainedAt: ({ T }) => linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }),
+  tightness: { ratio: 1, on: ({ T }) => linearOnHalfLine({ slope: 1 / (2 * T), L: 1, start: 1 }) },
   mutants: {
     'L*D^2 / (4*k + 2)': 'claims the tight bound of the unconstrained case',
     '2*L*D^2 / (k + 1)^2': 'claims the accelerated rate O(1/k^2)',
@@ -54,4 +52,9 @@ export default theorem({
       reason: 'the curvature is four times the assumed L, so the step overshoots',
     },
   },
+
+  notes:
+    'This tight bound is half of the classical bound L D^2/(2k) of Beck and Teboulle. Without h, the tight bound ' +
+    'is L D^2/(4k + 2).',
+  tier: 'core',
 });

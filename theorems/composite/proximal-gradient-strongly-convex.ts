@@ -21,13 +21,15 @@ export default theorem({
   summary:
     'For a smooth strongly convex $f$ and a closed convex $h$, each step contracts the distance to the minimizer ' +
     'by $\\max(|1 - \\eta\\mu|, |1 - \\eta L|)$',
-  source: 'taylor2018, Theorem 3.1',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'composite'],
   method: proximalGradient,
   parameters: { h: '(0, 2]', eta: 'h/L' },
   claim: 'dist <= max(abs(1 - eta*mu), abs(1 - eta*L))^k * D',
-  standing: 'taylor2018, Theorem 3.1',
+
+  source: 'taylor2018, Theorem 3.1',
+  provenance: { published: 'taylor2018, Theorem 3.1' },
+
   proof: {
     assuming: ['mu < L'],
     cases: [
@@ -55,7 +57,7 @@ export default theorem({
     ],
   },
 
-  attainedAt: [lassoWithOffset([1, 0], 1), lassoWithOffset([0, 1], 1.9)],
+  tightness: { ratio: 1, on: [lassoWithOffset([1, 0], 1), lassoWithOffset([0, 1], 1.9)] },
   mutants: {
     'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k) * D': 'uses the contraction factor of the squared distance',
     '((L - mu)/(L + mu))^k * D': 'claims the contraction factor of the optimal step size for every step size',

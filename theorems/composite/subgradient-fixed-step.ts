@@ -7,9 +7,6 @@ export default theorem({
   summary:
     'On a convex $G$-Lipschitz function, step size $\\frac{D}{G\\sqrt{T}}$ gives a gap of at most $\\frac{D ' +
     'G}{\\sqrt{T}}$ at the best and at the average iterate',
-  notes: 'The best iterate and the average are taken over x_0, ..., x_{k-1}.',
-  source: ['shor1985', 'nesterov2018, Section 3.2.3, for normalized steps', 'drori2016, Appendix A'],
-  tier: 'core',
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],
   method: gradientDescent,
@@ -20,8 +17,10 @@ export default theorem({
   claims: {
     best: {
       claim: 'bestGap <= bound when k >= 1',
-      standing:
-        'derived: By convexity, a step lowers |x - x*|^2 by at least 2 eta (f(x) - f*) - eta^2 G^2. Sum over the iterations.',
+      provenance: {
+        derived:
+          'By convexity, a step lowers |x - x*|^2 by at least 2 eta (f(x) - f*) - eta^2 G^2. Sum over the iterations.',
+      },
       proof: {
         invariant: '|x - x*|^2 + 2*eta*k*bestGap <= D^2 + k*eta^2*G^2',
         step: {
@@ -32,7 +31,7 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k' },
       },
-      attainedAt: [4, 16, 25].map(nemirovskiFunction),
+      tightness: { ratio: 1, on: [4, 16, 25].map(nemirovskiFunction) },
       mutants: {
         'bound/2': 'half the bound',
         'D^2 / (2*k*eta)': 'omits the error floor of a constant step size',
@@ -49,8 +48,8 @@ export default theorem({
       mutants: { 'eta*G^2/2': 'omits the term of the initial distance' },
     },
     tuned: {
-      claim: 'bestGap <= G*D/sqrt(T) * (scale + 1/scale)/2 when k == T',
       summary: 'a step size that is off by a factor of 2 increases the bound by 25%',
+      claim: 'bestGap <= G*D/sqrt(T) * (scale + 1/scale)/2 when k == T',
       proof: {
         invariant: '|x - x*|^2 + 2*eta*k*bestGap <= D^2 + k*eta^2*G^2',
         step: {
@@ -61,7 +60,7 @@ export default theorem({
         },
         conclusion: { scale: '2*eta*k', D: '1' },
       },
-      attainedAt: nemirovskiFunction(9),
+      tightness: { ratio: 1, on: nemirovskiFunction(9) },
       mutants: {
         'G*D/T * (scale + 1/scale)/2': 'claims the rate O(1/T) of smooth functions',
         'G*D/sqrt(T)': {
@@ -81,8 +80,8 @@ export default theorem({
     },
   },
 
-  testRanges: { scale: '[0.1, 10]' },
-  examples: on(absoluteValue(), { scale: 1, T: 40 }),
+  source: ['shor1985', 'nesterov2018, Section 3.2.3, for normalized steps', 'drori2016, Appendix A'],
+
   without: {
     lipschitz: {
       counterexample: on(absoluteValue(), { scale: 7, T: 49, G: 0.5 }),
@@ -93,6 +92,11 @@ export default theorem({
       reason: 'far from the minimizer the gradient almost vanishes, so the method stalls',
     },
   },
+  examples: on(absoluteValue(), { scale: 1, T: 40 }),
+  testRanges: { scale: '[0.1, 10]' },
+
+  notes: 'The best iterate and the average are taken over x_0, ..., x_{k-1}.',
+  tier: 'core',
 });
 
 /** Nemirovski's worst-case function in dimension T: none of the first T iterates improves on the initial point. */

@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'With a constant step size $\\eta < (1 + \\lambda_n)/L$, the running averages of the squared optimality and ' +
     'consensus residuals are $O(1/k)$, for arbitrarily heterogeneous data',
-  notes:
-    'The source proves this rate for its optimality residuals; the first claim makes the constant explicit. ' +
-    'The last claim covers the larger step sizes up to (5 + 3 lambda_n)/(4 L) of Li and Yan. That limit is ' +
-    'sharp: beyond it the method diverges on quadratics.',
-  source: ['shi2015', 'li2021extra, for the larger step sizes'],
-  tier: 'core',
 
   assumes: [
     'finite-sum(n)',
@@ -42,22 +36,26 @@ export default theorem({
     residuals: {
       claim:
         'mean_{j<k} (eta^2*nodeGradSquared_j + (1 - rho)/2*mean_i |x_{i,j} - x_j|^2) <= V/((1 - c)*k) when k >= 1 and c < 1',
-      standing:
-        'derived: Let B = (I - W)/2, let x and y be the primal and dual errors, and q the gradient errors times eta. Then x+ = (I - B) x - q - y and y+ = y + B x+, so |x|^2 + <y, B^-1 y> decreases by at least <x, B x> + 2 <q, x> - <q, (I - B)^-1 q>. Cocoercivity, |q|^2 <= eta L <q, x>, bounds this from below by <x, B x> + 2 (1 - c) <q, x>, and 2 <q, x> >= |q|^2. Sum over the iterations; the potential starts below n V.',
+      provenance: {
+        derived:
+          'Let B = (I - W)/2, let x and y be the primal and dual errors, and q the gradient errors times eta. Then x+ = (I - B) x - q - y and y+ = y + B x+, so |x|^2 + <y, B^-1 y> decreases by at least <x, B x> + 2 <q, x> - <q, (I - B)^-1 q>. Cocoercivity, |q|^2 <= eta L <q, x>, bounds this from below by <x, B x> + 2 (1 - c) <q, x>, and 2 <q, x> >= |q|^2. Sum over the iterations; the potential starts below n V.',
+      },
       mutants: { 'V/((1 - c)*k^2)': 'claims the rate O(1/k^2)' },
     },
     gap: {
-      claim: 'meanGap <= max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k when k >= 1 and c < 1',
       summary: 'the optimality gap of the average iterate',
-      standing:
-        'derived: By smoothness and convexity, the gap at the average is at most the mean of <∇f_i(x_i) - ∇f_i(x*), x_i - x*> + L |x_i - x|^2. The decrease of the potential in the first claim bounds both terms.',
-      tightness: { 0.47: on(identicalNodes(), { eta: '0.04*(5 + 3*lambdaMin)/(4*L)', T: 80 }) },
+      claim: 'meanGap <= max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k when k >= 1 and c < 1',
+      provenance: {
+        derived:
+          'By smoothness and convexity, the gap at the average is at most the mean of <∇f_i(x_i) - ∇f_i(x*), x_i - x*> + L |x_i - x|^2. The decrease of the potential in the first claim bounds both terms.',
+      },
+      tightness: { ratio: 0.47, on: on(identicalNodes(), { eta: '0.04*(5 + 3*lambdaMin)/(4*L)', T: 80 }) },
       mutants: { 'max(1/(2*eta*(1 - c)), 2*L/(1 - rho))*V/k^2': 'claims the rate O(1/k^2)' },
     },
     disagreement: {
-      claim: 'mean_{j<k} mean_i |x_{i,j} - x_j|^2 <= 2*V/((1 - rho)*k) when k >= 1 and c < 1',
       summary: 'the consensus error',
-      standing: 'derived: Keep only the term <x, B x> in the decrease of the potential of the first claim.',
+      claim: 'mean_{j<k} mean_i |x_{i,j} - x_j|^2 <= 2*V/((1 - rho)*k) when k >= 1 and c < 1',
+      provenance: { derived: 'Keep only the term <x, B x> in the decrease of the potential of the first claim.' },
       mutants: {
         '2*D^2/((1 - rho)*k)': {
           counterexample: on(heterogeneousNodes(), { eta: '0.48*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
@@ -66,10 +64,13 @@ export default theorem({
       },
     },
     'larger steps': {
-      claim: 'errors <= L*V/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k) when k >= 1',
       summary: 'the local gradients converge for all step sizes below the stability limit',
-      standing: 'conjectured: the constants',
-      tightness: { 0.9: on(identicalNodes(), pair({ weight: 0.1 }), { eta: '0.02*(5 + 3*lambdaMin)/(4*L)', T: 400 }) },
+      claim: 'errors <= L*V/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k) when k >= 1',
+      provenance: { conjectured: 'the constants' },
+      tightness: {
+        ratio: 0.9,
+        on: on(identicalNodes(), pair({ weight: 0.1 }), { eta: '0.02*(5 + 3*lambdaMin)/(4*L)', T: 400 }),
+      },
       mutants: {
         'L*D^2/(2*eta*(1 - 4*eta*L/(5 + 3*lambdaMin))*k)': {
           counterexample: on(heterogeneousNodes(), { eta: '0.5*(5 + 3*lambdaMin)/(4*L)', T: 4 }),
@@ -95,14 +96,23 @@ export default theorem({
       },
     },
   },
+
+  source: ['shi2015', 'li2021extra, for the larger step sizes'],
+
   proofIdea:
     'The summed disagreement is a dual variable, and the method a primal-dual step. The squared distance of both to ' +
     'the solution, in a norm of the network, starts at $V$. It decreases by the disagreement, and by the inner ' +
     'product of the errors of gradients and models. The gap of the mean is at most that product plus $L$ times the ' +
     'disagreement.',
 
-  testRanges: { T: '1..40' },
   examples: on(identicalNodes(), { eta: '0.4*(5 + 3*lambdaMin)/(4*L)', T: 40 }),
+  testRanges: { T: '1..40' },
+
+  notes:
+    'The source proves this rate for its optimality residuals; the first claim makes the constant explicit. ' +
+    'The last claim covers the larger step sizes up to (5 + 3 lambda_n)/(4 L) of Li and Yan. That limit is ' +
+    'sharp: beyond it the method diverges on quadratics.',
+  tier: 'core',
 });
 
 /** Two nodes with the same quadratic. */

@@ -9,7 +9,6 @@ export default theorem({
     'If a step sums $M$ gradients with delays up to $\\tau$, and $LM\\eta + 2(LM\\tau\\eta)^2 \\le 1$, the ' +
     'expected mean squared gradient is at most $\\frac{2\\Delta}{M\\eta k} + \\eta L\\sigma^2(1 + ' +
     '2LM\\tau\\eta)$',
-  source: 'lian2015, Theorem 1',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: minibatchDelaySgd,
@@ -22,9 +21,8 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[meanGradSquared] <= 2*Delta/(M*eta*k) + eta*L*sigma2*(1 + 2*L*M*tau*eta) when k >= 1',
-      standing: 'lian2015, Theorem 1',
-      seen: 'NeurIPS 2015',
-      attainedAt: parabola(1, 0, { tau: 0, M: 2, T: 1 }),
+      provenance: { published: 'lian2015, Theorem 1', versionRead: 'NeurIPS 2015' },
+      tightness: { ratio: 1, on: parabola(1, 0, { tau: 0, M: 2, T: 1 }) },
       mutants: {
         '2*Delta/(M*eta*k) + eta*L*sigma2*(1 + 2*L*M*tau*eta)/M': {
           counterexample: parabola(0.01, 1, { tau: 0, M: 2, T: 4 }),
@@ -34,10 +32,13 @@ export default theorem({
     },
   },
 
+  source: 'lian2015, Theorem 1',
+
   proofIdea:
     'A delayed gradient differs from the current gradient by at most $L$ times the length of the last $\\tau$ ' +
     'steps. The noise of these steps adds the term in $\\eta^2\\tau$. The condition on the step size lets the ' +
     'descent lemma absorb their means.',
+
   without: {
     eta: {
       counterexample: on(parabola(1, 0, { tau: 3, M: 1, T: 60 }), { eta: '1/L' }),

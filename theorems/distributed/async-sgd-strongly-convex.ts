@@ -8,7 +8,6 @@ export default theorem({
   summary:
     'With delays up to $\\tau$ and $\\eta \\le \\frac{1}{L(2\\tau + 1)}$, the expected squared distance to ' +
     'the minimizer is at most $e^{-\\eta\\mu k/2} D^2 + \\frac{2\\eta\\sigma^2}{\\mu}$',
-  source: 'feyzmahdavian2023, Theorem 14',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: varyingDelaySgd({ m: delayIndex('k') }),
@@ -17,8 +16,7 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[|x - x*|^2] <= exp(-eta*mu*k/2)*D^2 + 2*eta*sigma2/mu',
-      standing: 'feyzmahdavian2023, Theorem 14',
-      seen: 'JMLR 24',
+      provenance: { published: 'feyzmahdavian2023, Theorem 14', versionRead: 'JMLR 24' },
       mutants: {
         'exp(-eta*mu*k/2)*D^2 + 0.9*eta*sigma2/mu': {
           counterexample: parabola(0.01, 1, { tau: 0, T: 1 }),
@@ -32,10 +30,13 @@ export default theorem({
     },
   },
 
+  source: 'feyzmahdavian2023, Theorem 14',
+
   proofIdea:
     'Strong convexity contracts the squared distance to the minimizer, up to the noise and an error that depends on ' +
     'the last $\\tau$ steps. Sum with geometric weights, which vary only by a constant factor over $\\tau$ ' +
     'iterations. A step size of order $1/(L\\tau)$ then absorbs the errors.',
+
   without: {
     eta: {
       counterexample: on(parabola(1, 0, { tau: 3, T: 60 }), { eta: '1/L' }),

@@ -9,26 +9,28 @@ export default theorem({
   summary:
     'On a smooth convex function with $\\eta \\le 2/L$, neither $\\|x_k - x^*\\|$ nor $\\|\\nabla f(x_k)\\|$ ' +
     'increases',
-  source: 'nesterov2018, proof of Theorem 2.1.14',
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
   parameters: { h: '(0, 2]', eta: 'h/L' },
   claims: {
     distance: {
+      summary: 'closer by what the gradient promises',
       claim: 'distSquared + eta*(2/L - eta)*gradNorm_{k-1}^2 <= distSquared_{k-1} when k >= 1',
-      standing: 'nesterov2018, proof of Theorem 2.1.14',
+      provenance: { published: 'nesterov2018, proof of Theorem 2.1.14' },
       proof: {
         from: 1,
         history: 1,
         conclusion: { 'interpolation(x-, x*)': '2*eta', 'interpolation(x*, x-)': '2*eta' },
       },
-      summary: 'closer by what the gradient promises',
-      attainedAt: [
-        on(scalarQuadratic, { h: 1, T: 1 }),
-        on(scalarQuadratic, { h: 2, T: 5 }),
-        on(huber({ L: 1, kink: 0.1, start: 0.1 }), { h: 0.5, T: 3 }),
-      ],
+      tightness: {
+        ratio: 1,
+        on: [
+          on(scalarQuadratic, { h: 1, T: 1 }),
+          on(scalarQuadratic, { h: 2, T: 5 }),
+          on(huber({ L: 1, kink: 0.1, start: 0.1 }), { h: 0.5, T: 3 }),
+        ],
+      },
       mutants: {
         'distSquared + eta*(4/L - eta)*gradNorm_{k-1}^2 <= distSquared_{k-1}':
           'replaces 2/L by 4/L in the decrease of the squared distance',
@@ -54,8 +56,10 @@ export default theorem({
     gradient: {
       claim: 'gradNorm <= gradNorm_{k-1} when k >= 1',
       proof: { from: 1, history: 1, conclusion: { 'interpolation(x-, x)': '2/eta', 'interpolation(x, x-)': '2/eta' } },
-      attainedAt: on(scalarQuadratic, { h: 2, T: 5 }),
+      tightness: { ratio: 1, on: on(scalarQuadratic, { h: 2, T: 5 }) },
       mutants: { '(1 - h/100)*gradNorm_{k-1}': 'claims a linear rate, which requires strong convexity' },
     },
   },
+
+  source: 'nesterov2018, proof of Theorem 2.1.14',
 });

@@ -12,10 +12,6 @@ export default theorem({
   title: 'Gradient descent, smooth convex: tight rate for all step sizes',
   summary:
     'With step size $h/L$ and $h < 2$, $f(x_k) - f^* \\le \\frac{L D^2}{2} \\max(\\frac{1}{2kh + 1}, (1 - h)^{2k})$',
-  notes:
-    'A Huber function attains the first term, and a quadratic the second. The best step size for a given horizon ' +
-    'makes them equal. The bound was conjectured in 2014 and proved in 2024.',
-  source: ['drori2014', 'taylor2017', 'kim2024', 'rotaru2024'],
 
   assumes: ['convex', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
@@ -25,8 +21,11 @@ export default theorem({
   claims: {
     exact: {
       claim: 'gap <= L*D^2/2 * max(short, long)',
-      standing: 'kim2024',
-      attainedAt: [...[0.3, 1, 1.5].map((h) => kinked(h, 5)), steep(5, 1.9), steep(3, 1.95), steep(30, 1.99)],
+      provenance: { published: 'kim2024' },
+      tightness: {
+        ratio: 1,
+        on: [...[0.3, 1, 1.5].map((h) => kinked(h, 5)), steep(5, 1.9), steep(3, 1.95), steep(30, 1.99)],
+      },
       mutants: {
         'L*D^2/2 * short': 'the first term alone, for long steps',
         'L*D^2/2 * long': 'the second term alone',
@@ -35,9 +34,9 @@ export default theorem({
       },
     },
     moderate: {
-      claim: 'gap <= L*D^2 / (4*k*h + 2) when h <= 7/5',
-      standing: 'kim2024',
       summary: 'there the first term is the larger one',
+      claim: 'gap <= L*D^2 / (4*k*h + 2) when h <= 7/5',
+      provenance: { published: 'kim2024' },
       proof: {
         invariant: 'L*|x - x*|^2 + 2*h*k*gap + h*k*(1 + h*k)/L*|∇f(x)|^2 <= L*D^2',
         step: {
@@ -47,7 +46,7 @@ export default theorem({
         },
         conclusion: { scale: '4*k*h + 2', 'interpolation(x, x*)': '2*h*k + 2' },
       },
-      attainedAt: kinked(1.4, 10),
+      tightness: { ratio: 1, on: kinked(1.4, 10) },
       mutants: {
         'L*D^2 / (4*k*h + 3)': 'constant just below the exact one',
         'when k >= 0': { counterexample: steep(5, 1.9), reason: 'the same for long steps' },
@@ -62,10 +61,14 @@ export default theorem({
       },
     },
   },
+
+  source: ['drori2014', 'taylor2017', 'kim2024', 'rotaru2024'],
+
   proofIdea:
     'On a quadratic of curvature $L$ each step leaves $(1 - h)^2$ of the gap. On a Huber function the run stays on ' +
     'the linear piece, and leaves a gap of $LD^2/(4kh + 2)$. That nothing is worse takes a long weighted sum of the ' +
     'inequalities between all points.',
+
   without: {
     convex: {
       counterexample: on(gaussianDip({ start: 6 }), { h: 1, T: 100 }),
@@ -74,4 +77,8 @@ export default theorem({
     smooth: { counterexample: on(steep(5, 1.9), { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
     h: { counterexample: steep(30, 2.1), claim: 'L*D^2/2', reason: 'steps beyond 2/L diverge' },
   },
+
+  notes:
+    'A Huber function attains the first term, and a quadratic the second. The best step size for a given horizon ' +
+    'makes them equal. The bound was conjectured in 2014 and proved in 2024.',
 });

@@ -7,22 +7,20 @@ export default theorem({
   summary:
     'On an $L$-smooth function, a gradient step satisfies $f(x_{k+1}) \\le f(x_k) - \\eta(1 - ' +
     '\\frac{L\\eta}{2})\\|\\nabla f(x_k)\\|^2$',
-  notes:
-    'The first claim holds for every step size, and gives a decrease below 2/L. For the inequality between any two ' +
-    'points, see gd/quadratic-upper-bound.',
-  source: 'nesterov2018, Section 1.2.3',
-  tier: 'core',
 
   assumes: ['smooth(L)', 'bounded-below'],
   method: gradientDescent,
   where: ['eta > 0'],
   claims: {
     step: {
-      claim: 'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/2*gradNorm_{k-1}^2 when k >= 1',
       summary: 'sufficient decrease',
-      standing: 'nesterov2018, Section 1.2.3',
+      claim: 'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/2*gradNorm_{k-1}^2 when k >= 1',
+      provenance: { published: 'nesterov2018, Section 1.2.3' },
       proof: { from: 1, history: 1, conclusion: { 'descent(x-, x)': '1' } },
-      attainedAt: [on(scalarQuadratic(), { eta: '1/L', T: 1 }), on(scalarQuadratic(), { eta: '3/L', T: 2 })],
+      tightness: {
+        ratio: 1,
+        on: [on(scalarQuadratic(), { eta: '1/L', T: 1 }), on(scalarQuadratic(), { eta: '3/L', T: 2 })],
+      },
       mutants: {
         'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + eta^2*L/4*gradNorm_{k-1}^2': 'half the curvature term',
         'gap + eta*gradNorm_{k-1}^2 <= gap_{k-1} + 0.98*eta^2*L/2*gradNorm_{k-1}^2':
@@ -32,9 +30,9 @@ export default theorem({
     },
     decrease: {
       claim: 'gap <= gap_{k-1} when k >= 1 and eta <= 2/L',
-      standing: 'nesterov2018, Section 1.2.3',
+      provenance: { published: 'nesterov2018, Section 1.2.3' },
       proof: { from: 1, history: 1, conclusion: { 'descent(x-, x)': '1' } },
-      attainedAt: on(scalarQuadratic(), { eta: '2/L', T: 3 }),
+      tightness: { ratio: 1, on: on(scalarQuadratic(), { eta: '2/L', T: 3 }) },
       mutants: {
         'when k >= 1 and eta <= 2.05/L': {
           counterexample: on(scalarQuadratic(), { eta: '2.05/L', T: 1 }),
@@ -44,13 +42,20 @@ export default theorem({
     },
   },
 
-  testRanges: { eta: '(0, 4/L]' },
+  source: 'nesterov2018, Section 1.2.3',
+
   without: {
     smooth: {
       counterexample: on(power({ power: 1.5, start: 0.1 }), { eta: '1/L', T: 1, L: 1 }),
       reason: 'the curvature of |x|^1.5 is unbounded near 0, so the step overshoots',
     },
   },
+  testRanges: { eta: '(0, 4/L]' },
+
+  notes:
+    'The first claim holds for every step size, and gives a decrease below 2/L. For the inequality between any two ' +
+    'points, see gd/quadratic-upper-bound.',
+  tier: 'core',
 });
 
 function scalarQuadratic() {

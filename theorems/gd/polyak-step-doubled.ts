@@ -11,23 +11,20 @@ export default theorem({
   summary:
     'Step sizes $2(f(x) - f^*)/\\|\\nabla f(x)\\|^2$ give $\\|x_k - x^*\\| \\le \\left(\\frac{\\kappa - 1}{\\kappa ' +
     '+ 1}\\right)^k D$',
-  notes: 'The step 2 (f(x) - f*)/||grad f(x)||^2 lies in [1/L, 1/mu]; the worst length is 2/(L + mu).',
-  source: 'barre2020, Proposition 1',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: polyakGradientDescent,
   parameters: { c: '2' },
-  testRanges: { T: '1..20' },
+  where: { q: '((kappa - 1)/(kappa + 1))^2', factor: '(taken*L - 1)*(1 - taken*mu)/(taken*(L + mu) - 1)' },
   symbols: {
     q: 'what a step of the worst length leaves',
     factor: 'what a step of the length taken leaves',
     c: 'step in units of the Polyak step',
   },
-  where: { q: '((kappa - 1)/(kappa + 1))^2', factor: '(taken*L - 1)*(1 - taken*mu)/(taken*(L + mu) - 1)' },
   claims: {
     linear: {
       claim: 'distSquared <= q^k*D^2',
-      standing: 'barre2020, Proposition 1',
+      provenance: { published: 'barre2020, Proposition 1' },
       proof: {
         assuming: ['mu < L'],
         invariant: '|x - x*|^2 <= q^k*D^2',
@@ -39,7 +36,7 @@ export default theorem({
           'square(x - x*)': 'L*mu*((L + mu)*stepSize - 2)^2/((L + mu)^2*((L + mu)*stepSize - 1))',
         },
       },
-      attainedAt: [worstCaseQuadratic(0.1, 10), worstCaseQuadratic(0.5, 5)],
+      tightness: { ratio: 1, on: [worstCaseQuadratic(0.1, 10), worstCaseQuadratic(0.5, 5)] },
       mutants: { 'q^(2*k)*D^2': 'squares the contraction factor' },
       without: {
         'strongly-convex': {
@@ -53,11 +50,17 @@ export default theorem({
       },
     },
     oneStep: {
-      claim: 'distSquared <= factor*distSquared_{k-1} when k == 1',
-      standing: 'barre2020, Proposition 1',
       summary: 'the first step, of the length taken, from any start: so every step',
-      attainedAt: worstCaseQuadratic(0.1, 1),
+      claim: 'distSquared <= factor*distSquared_{k-1} when k == 1',
+      provenance: { published: 'barre2020, Proposition 1' },
+      tightness: { ratio: 1, on: worstCaseQuadratic(0.1, 1) },
       mutants: { '(taken*L - 1)*(1 - taken*mu)*distSquared_{k-1}': 'omits the denominator of the contraction factor' },
     },
   },
+
+  source: 'barre2020, Proposition 1',
+
+  testRanges: { T: '1..20' },
+
+  notes: 'The step 2 (f(x) - f*)/||grad f(x)||^2 lies in [1/L, 1/mu]; the worst length is 2/(L + mu).',
 });

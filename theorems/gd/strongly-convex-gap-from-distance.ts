@@ -16,8 +16,6 @@ export default theorem({
   summary:
     'For $\\eta < 2/L$, the worst-case gap has a closed form that decays like $L D^2 \\max(1 - \\eta\\mu, \\eta L ' +
     '- 1)^{2k}$',
-  notes: 'Where mu tends to 0 it becomes the L D^2/(4 k h + 2) of convex losses.',
-  source: ['taylor2017', 'kim2024'],
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: gradientDescent,
@@ -25,13 +23,16 @@ export default theorem({
   when: 'mu < L',
   symbols: { q: 'inverse condition number' },
   claim: 'gap <= L*D^2/2*max(q/(q - 1 + (1 - q*h)^(-2*k)), (1 - h)^(2*k)) when k >= 1',
-  standing: 'kim2024',
+
+  source: ['taylor2017', 'kim2024'],
+  provenance: { published: 'kim2024' },
+
   proofIdea:
     'Long steps are worst on the quadratic of curvature $L$. Short ones are worst on a function of curvature $\\mu$ ' +
     'with a steep core that the run just fails to reach. That nothing is worse takes a long weighted sum of the ' +
     'inequalities between all points.',
 
-  attainedAt: [worstCaseHuber(0.1, 1, 3), worstCaseHuber(0.3, 0.5, 10), largestCurvature],
+  tightness: { ratio: 1, on: [worstCaseHuber(0.1, 1, 3), worstCaseHuber(0.3, 0.5, 10), largestCurvature] },
   mutants: {
     'mu*D^2/2*(1 - q*h)^(2*k)': 'uses the gap on the quadratic of curvature mu',
     'L*D^2/2*(1 - q*h)^(2*k)': 'uses L/2 times the squared distance on the quadratic of curvature mu',
@@ -44,4 +45,6 @@ export default theorem({
     },
     smooth: { counterexample: on(largestCurvature, { L: 0.5 }), reason: 'the curvature is twice the assumed L' },
   },
+
+  notes: 'Where mu tends to 0 it becomes the L D^2/(4 k h + 2) of convex losses.',
 });

@@ -4,15 +4,10 @@ export default theorem({
   title: 'McDiarmid’s bounded differences inequality',
   summary:
     'If replacing the $i$-th of $n$ independent variables changes $F$ by at most $c_i$, then $\\mathbb{P}[F - \\mathbb{E}[F] \\ge t] \\le \\exp(-2t^2/\\sum_i c_i^2)$',
+
   setting:
     'Let $F$ be a function of $n$ independent variables with mean $\\mu$, which changes by at most $c_i$ when the ' +
     '$i$-th variable is replaced. Outcome $s$ has the probability $p_s$.',
-  notes:
-    'The tests use arbitrary functions of variables with finitely many values, so both sides are exact. For a sum of ' +
-    'bounded terms this is Hoeffding’s inequality.',
-  source: 'mcdiarmid1989',
-  tier: 'core',
-
   parameters: {
     n: '1..inf',
     m: '2..inf',
@@ -45,8 +40,8 @@ export default theorem({
   claims: {
     tail: {
       claim: 'sum_s (p_s if F_s - mu >= t else 0) <= exp(-2*t^2/|c|^2)',
-      standing: 'mcdiarmid1989',
-      tightness: { 0.82: oneFairCoin() },
+      provenance: { published: 'mcdiarmid1989' },
+      tightness: { ratio: 0.82, on: oneFairCoin() },
       mutants: {
         'exp(-3*t^2/|c|^2)': { counterexample: oneFairCoin(), reason: 'replaces 2 by 3 in the exponent' },
         'exp(-2*t^2/|c|_inf^2)': {
@@ -56,14 +51,19 @@ export default theorem({
       },
     },
     moments: {
-      claim: 'log(<p, exp(lambda*(F - mu))>) <= lambda^2*|c|^2/8',
       summary: 'F is sub-Gaussian',
-      standing:
-        'derived: Apply Hoeffding’s lemma to each increment of the Doob martingale, whose conditional range is at most c_i.',
+      claim: 'log(<p, exp(lambda*(F - mu))>) <= lambda^2*|c|^2/8',
       scale: '1',
-      attainedAt: oneFairCoin(),
+      provenance: {
+        derived:
+          'Apply Hoeffding’s lemma to each increment of the Doob martingale, whose conditional range is at most c_i.',
+      },
+      tightness: { ratio: 1, on: oneFairCoin() },
     },
   },
+
+  source: 'mcdiarmid1989',
+
   proofIdea:
     'Reveal the variables one at a time. The conditional expectations of $F$ form a martingale whose $i$-th ' +
     'increment has a range of at most $c_i$. Hoeffding’s lemma bounds its moment generating function, and the ' +
@@ -78,6 +78,11 @@ export default theorem({
     t: '[0.01, 0.8]',
     lambda: '[0.1, 5]',
   },
+
+  notes:
+    'The tests use arbitrary functions of variables with finitely many values, so both sides are exact. For a sum of ' +
+    'bounded terms this is Hoeffding’s inequality.',
+  tier: 'core',
 });
 
 function oneFairCoin() {

@@ -38,7 +38,6 @@ export default theorem({
   summary:
     'If Gaussian noise on the $k$ weights does not decrease the risk, then with probability $1 - \\delta$ the risk is at most ' +
     'the largest training error within the radius $\\rho$, plus $\\tilde O(\\sqrt{(1 + k\\log(1 + \\|w\\|^2/\\rho^2))/n})$',
-  source: 'foret2021, Theorem 2',
 
   setting:
     'Let a classifier have $k$ weights $w$, which may depend on $n$ independent examples. Assume that Gaussian ' +
@@ -67,8 +66,7 @@ export default theorem({
   claims: {
     risk: {
       claim: 'P[for all length: risk <= ballMax + sqrt((C + U)/(n - 1))] >= 1 - delta when risk <= perturbed',
-      standing: 'foret2021, Theorem 2',
-      seen: 'arXiv v3',
+      provenance: { published: 'foret2021, Theorem 2', versionRead: 'arXiv v3' },
       mutants: {
         'trained + sqrt((C + U)/(n - 1))': {
           counterexample: randomLabels(),
@@ -86,10 +84,13 @@ export default theorem({
     },
   },
 
+  source: 'foret2021, Theorem 2',
+
   proofIdea:
     'Apply a PAC-Bayes bound to a Gaussian posterior centered at $w$. A union bound over the variance of the prior ' +
     'makes the KL divergence logarithmic in $\\|w\\|$. The noise rarely leaves the ball of radius $\\rho$, in which ' +
     'the training error is at most its maximum.',
+
   testRanges: { n: '200..2000', k: '1..200', rho: '[0.01, 10]', delta: '{0.1, 0.05}' },
 
   notes:

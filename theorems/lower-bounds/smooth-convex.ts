@@ -7,18 +7,13 @@ export default theorem({
   summary:
     'In dimension $2k + 1$ there is an $L$-smooth convex quadratic on which every method that moves in the span of ' +
     'its gradients has $f(x_k) - f^* \\ge \\frac{3 L D^2}{32 (k + 1)^2}$',
-  notes:
-    'The tested method minimizes f over the span of the first k gradients, so no such method has a smaller gap. ' +
-    'The bound on the distance holds for every point of that span.',
-  source: 'nesterov2018, Theorem 2.1.7',
-  tier: 'core',
 
   assumes: ['nesterov-worst(L)', 'quadratic', 'minimizer'],
   method: greedyFirstOrder,
   claims: {
     gap: {
       claim: 'gap >= 3*L*D^2 / (32*(k + 1)^2) when d == 2*k + 1',
-      standing: 'nesterov2018, Theorem 2.1.7',
+      provenance: { published: 'nesterov2018, Theorem 2.1.7' },
       proofSketch: [
         {
           statement: '<e_i, x> = 0',
@@ -32,7 +27,7 @@ export default theorem({
         },
         { statement: 'D^2 <= c^2*(d + 1)^3/3', reason: 'bound the sum of squares, then substitute $d = 2k + 1$' },
       ],
-      tightness: { 0.9: nesterovFunction(11) },
+      tightness: { ratio: 0.9, on: nesterovFunction(11) },
       mutants: {
         'L*D^2 / (8*(k + 1)^2)': '4/3 times the lower bound',
         'L*D^2 / (40*(k + 1))': 'claims a lower bound of order 1/k, which accelerated methods beat',
@@ -43,20 +38,27 @@ export default theorem({
       },
     },
     distance: {
-      claim: 'distSquared >= D^2/8 when d == 2*k + 1',
       summary: 'the distance to the minimizer stays large',
-      standing: 'nesterov2018, Theorem 2.1.7',
+      claim: 'distSquared >= D^2/8 when d == 2*k + 1',
+      provenance: { published: 'nesterov2018, Theorem 2.1.7' },
       mutants: { 'D^2/2': 'four times the lower bound' },
     },
   },
 
-  testRanges: { T: '1..11' },
+  source: 'nesterov2018, Theorem 2.1.7',
+
   without: {
     'nesterov-worst': {
       counterexample: on(quadratic({ spectrum: [1, 2, 1, 2, 1], start: [1, 1, 1, 1, 1] }), { T: 2, L: 2 }),
       reason: 'a quadratic with two distinct eigenvalues is minimized in two iterations',
     },
   },
+  testRanges: { T: '1..11' },
+
+  notes:
+    'The tested method minimizes f over the span of the first k gradients, so no such method has a smaller gap. ' +
+    'The bound on the distance holds for every point of that span.',
+  tier: 'core',
 });
 
 function nesterovFunction(k: number) {

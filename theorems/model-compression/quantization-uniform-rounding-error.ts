@@ -7,12 +7,9 @@ export default theorem({
   summary:
     'Rounding to a grid of spacing $q$ has an error of at most $q/2$, and a mean squared error of $q^2/12$ ' +
     'for uniform inputs',
-  setting: 'Let $n$ numbers at the distances $q/n$ be rounded to the nearest points of a grid of spacing $q$.',
-  notes: 'For n numbers at equal distances across any interval of the length q. As n grows, their law becomes uniform.',
-  source: 'bennett1948',
 
+  setting: 'Let $n$ numbers at the distances $q/n$ be rounded to the nearest points of a grid of spacing $q$.',
   parameters: { x: '(-inf, inf)', q: '(0, inf)', n: '1..inf' },
-  testRanges: { x: '[-10, 10]', q: '[0.01, 10]', n: '1..30' },
   where: { y_i: 'x + q*i/n', r_i: 'q*floor(y_i/q + 1/2)' },
   symbols: {
     x: 'start of the interval',
@@ -23,9 +20,11 @@ export default theorem({
   claims: {
     mean: {
       claim: '|mean_{i=1}^{n} (r_i - y_i)^2 - q^2/12| <= q^2/(6*n^2)',
-      standing:
-        'derived: In sorted order, the errors are n points of [-q/2, q/2] with the spacing q/n. So their variance is q^2/12 - q^2/(12 n^2), and their squared mean lies between 0 and q^2/(4 n^2). Add the two.',
-      attainedAt: [cellMidpoint, on(cellMidpoint, { n: 5 })],
+      provenance: {
+        derived:
+          'In sorted order, the errors are n points of [-q/2, q/2] with the spacing q/n. So their variance is q^2/12 - q^2/(12 n^2), and their squared mean lies between 0 and q^2/(4 n^2). Add the two.',
+      },
+      tightness: { ratio: 1, on: [cellMidpoint, on(cellMidpoint, { n: 5 })] },
       mutants: {
         'q^2/(6*n^3)': {
           counterexample: on(cellMidpoint, { n: 5 }),
@@ -42,8 +41,8 @@ export default theorem({
     },
     worst: {
       claim: 'max_{i=1}^{n} |r_i - y_i| <= q/2',
-      standing: 'derived: For every t, floor(t + 1/2) is within 1/2 of t.',
-      attainedAt: cellMidpoint,
+      provenance: { derived: 'For every t, floor(t + 1/2) is within 1/2 of t.' },
+      tightness: { ratio: 1, on: cellMidpoint },
       mutants: { 'q/4': { counterexample: cellMidpoint, reason: 'half the worst-case error' } },
       without: {
         'the nearest point': {
@@ -54,8 +53,15 @@ export default theorem({
       },
     },
   },
+
+  source: 'bennett1948',
+
   proofIdea:
     'The squared error has the period $q$, the mean $q^2/12$, and Fourier coefficients of the size ' +
     '$q^2/(\\pi j)^2$. The mean over $n$ points keeps only those whose $j$ is a multiple of $n$. They add up to ' +
     '$q^2/(6n^2)$.',
+
+  testRanges: { x: '[-10, 10]', q: '[0.01, 10]', n: '1..30' },
+
+  notes: 'For n numbers at equal distances across any interval of the length q. As n grows, their law becomes uniform.',
 });

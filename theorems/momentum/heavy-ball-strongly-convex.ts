@@ -7,20 +7,22 @@ export default theorem({
   summary:
     'For $\\eta \\le 1/L$ and $\\beta = \\sqrt{(1 - \\eta\\mu)(1 - \\eta L)}$, $f(x_k) - f^* \\le (1 - ' +
     '\\eta\\mu)^k \\Delta$',
-  source: 'ghadimi2015, Theorem 4',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: heavyBall,
   parameters: { h: '(0, 1]', eta: 'h/L', beta: 'sqrt((1 - eta*mu)*(1 - eta*L))' },
   claim: 'gap <= (1 - eta*mu)^k * Delta',
-  standing: 'ghadimi2015, Theorem 4',
+
+  source: 'ghadimi2015, Theorem 4',
+  provenance: { published: 'ghadimi2015, Theorem 4' },
+
   proof: {
     assuming: ['mu < L'],
     invariant: 'gap + (1 - eta*mu)/(2*eta)*|x - x-|^2 <= (1 - eta*mu)^k*Delta',
     step: { invariant: '1 - eta*mu', 'interpolation(x+, x*)': 'eta*mu', 'interpolation(x+, x)': '1 - eta*mu' },
   },
 
-  tightness: { 0.9: on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h: 1, T: 1 }) },
+  tightness: { ratio: 0.9, on: on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { h: 1, T: 1 }) },
   mutants: {
     '0.99*(1 - eta*mu)^(2*k) * Delta': 'claims 0.99 times the tight bound of gradient descent',
     '(1 - sqrt(eta*mu))^(2*k) * Delta': 'claims the accelerated rate, with sqrt(eta mu) in place of eta mu',

@@ -12,15 +12,17 @@ export default theorem({
   title: 'Triple momentum method',
   summary:
     'On a smooth strongly convex function, $f(x_k) - f^* \\le \\frac{L\\kappa}{2}(1 - 1/\\sqrt{\\kappa})^{2k} D^2$',
-  source: 'vanscoy2018, Theorem 1',
 
   assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: tripleMomentum,
   parameters: { rho: '1 - 1/sqrt(kappa)' },
-  symbols: { rho: '$\\rho$ contraction factor' },
   when: 'kappa > 1',
+  symbols: { rho: '$\\rho$ contraction factor' },
   claim: 'gap <= L*kappa/2 * rho^(2*k) * D^2 when k >= 1',
-  standing: 'vanscoy2018, Theorem 1',
+
+  source: 'vanscoy2018, Theorem 1',
+  provenance: { published: 'vanscoy2018, Theorem 1' },
+
   proofIdea:
     'A potential adds the squared distance of an extrapolated point to a term that smoothness and strong convexity ' +
     'keep positive. Two interpolation inequalities show that a step multiplies it by $\\rho^2$ at most. Smoothness ' +
@@ -38,7 +40,7 @@ export default theorem({
     conclusion: { scale: '4*mu', 'descent(x*, x)': '4*mu', 'interpolation(x*, query(k - 1, 1))': '2*(L - mu)' },
   },
 
-  attainedAt: [scalarQuadratic(1, 1), scalarQuadratic(1, 10)],
+  tightness: { ratio: 1, on: [scalarQuadratic(1, 1), scalarQuadratic(1, 10)] },
   mutants: {
     'L*kappa/2 * rho^(2*k + 2) * D^2': 'claims the bound of iteration k + 1',
     'L/2 * rho^(2*k) * D^2': 'omits the factor kappa',

@@ -32,16 +32,10 @@ export default theorem({
   summary:
     'In infinitely wide random tanh networks, the correlation of two inputs tends to 1 like $\\chi^k$ if $\\chi ' +
     '< 1$, and stays away from 1 if $\\chi > 1$',
+
   setting:
     'Let two inputs of a correlation that is not negative pass an infinitely wide random tanh network, in which ' +
     'their lengths have settled.',
-  notes:
-    'In the ordered phase both bounds have the depth scale -1/log(chi) of the source; they hold at every ' +
-    'depth, not only asymptotically. At the edge of chaos, chi = 1, the convergence is no faster than 1/k. In ' +
-    'the chaotic phase the lower bound tends to chi (chi - 1)/kappa.',
-  source: ['schoenholz2017, Section 3', 'poole2016'],
-  tier: 'core',
-
   computation: correlationMap,
   symbols: {
     k: 'number of layers',
@@ -57,25 +51,38 @@ export default theorem({
   claims: {
     order: {
       claim: 'apart <= chi^k*start',
-      standing:
-        'derived: By Mehler’s formula, a layer maps the correlation by a power series with nonnegative coefficients, which has the value 1 and the slope chi at 1. It is convex on [0, 1], so d+ <= chi d.',
-      tightness: { 0.99: orderedPhase() },
+      provenance: {
+        derived:
+          'By Mehler’s formula, a layer maps the correlation by a power series with nonnegative coefficients, which has the value 1 and the slope chi at 1. It is convex on [0, 1], so d+ <= chi d.',
+      },
+      tightness: { ratio: 0.99, on: orderedPhase() },
       mutants: { 'chi^(2*k)*start': 'squares the factor chi of each layer' },
     },
     chaos: {
-      claim: 'apart >= chi^k*start/(1 + kappa/chi*start*S)',
       summary: 'a matching lower bound',
-      standing:
-        'derived: That series is a probability generating function with second derivative kappa at 1. The second-moment inequality gives 1/d+ <= 1/(chi d) + kappa/chi^2. Unroll the recursion.',
-      tightness: { 0.99: orderedPhase() },
+      claim: 'apart >= chi^k*start/(1 + kappa/chi*start*S)',
+      provenance: {
+        derived:
+          'That series is a probability generating function with second derivative kappa at 1. The second-moment inequality gives 1/d+ <= 1/(chi d) + kappa/chi^2. Unroll the recursion.',
+      },
+      tightness: { ratio: 0.99, on: orderedPhase() },
       mutants: { 'chi^k*start/(1 + kappa/chi*start*S/3)': 'a third of the second-order term' },
     },
   },
+
+  source: ['schoenholz2017, Section 3', 'poole2016'],
+
   proofIdea:
     'By Mehler’s formula a layer maps the correlation by a power series without negative coefficients, which at 1 ' +
     'has the value 1, the slope $\\chi$ and the curvature $\\kappa$. So it is the generating function of a ' +
     'branching process, and $d_k$ a survival probability. Convexity gives $d^+ \\le \\chi d$, and the second moment ' +
     'gives $1/d^+ \\le 1/(\\chi d) + \\kappa/\\chi^2$.',
+
+  notes:
+    'In the ordered phase both bounds have the depth scale -1/log(chi) of the source; they hold at every ' +
+    'depth, not only asymptotically. At the edge of chaos, chi = 1, the convergence is no faster than 1/k. In ' +
+    'the chaotic phase the lower bound tends to chi (chi - 1)/kappa.',
+  tier: 'core',
 });
 
 function orderedPhase() {

@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'On a scale-invariant loss that is smooth on the unit sphere, gradient descent with any step size has a ' +
     'mean squared normalized gradient of $O(1/k)$',
-  notes:
-    '|x| |∇f(x)| is the gradient norm at the normalized weights. Steps that are too large increase |x|, which ' +
-    'lowers the effective step size. The source has the same rate with other constants. The rate also ' +
-    'holds for -f, so only the claim on one step excludes gradient ascent.',
-  source: 'arora2019',
-  tier: 'core',
 
   assumes: ['scale-invariant', 'sphere-smooth(L)'],
   method: gradientDescent,
@@ -27,8 +21,10 @@ export default theorem({
   claims: {
     gradient: {
       claim: 'mean_{j<k} |x_j|^2*|∇f(x_j)|^2 <= L^2*B*(1 + B)/(h^2*k) when k >= 1',
-      standing:
-        'derived: The gradient is orthogonal to x, so eta^2 times the sum of the squared gradients is the growth of |x|^2. By the second claim this is at most B |x0|^2, and |x|^2 <= (1 + B) |x0|^2.',
+      provenance: {
+        derived:
+          'The gradient is orthogonal to x, so eta^2 times the sum of the squared gradients is the growth of |x|^2. By the second claim this is at most B |x0|^2, and |x|^2 <= (1 + B) |x0|^2.',
+      },
       mutants: {
         'L^2/(8*k)': {
           counterexample: planarRayleighQuotient(0.01, 10),
@@ -37,11 +33,13 @@ export default theorem({
       },
     },
     norm: {
-      claim: '|x|^2 <= (1 + B)*size^2',
       summary: 'the norm stays bounded',
-      standing:
-        'derived: Let N = |x|^2/|x0|^2. Since |∇f(x)| <= L/|x|, a step adds at most h^2/N, so N <= 1 + h^2 when it first reaches h. From then on the descent lemma applies, and a step lowers f by at least eta |∇f(x)|^2/2. On the sphere f varies by at most pi^2 L/4, so N gains at most pi^2 h/2.',
-      tightness: { 0.24: planarRayleighQuotient(1000, 1) },
+      claim: '|x|^2 <= (1 + B)*size^2',
+      provenance: {
+        derived:
+          'Let N = |x|^2/|x0|^2. Since |∇f(x)| <= L/|x|, a step adds at most h^2/N, so N <= 1 + h^2 when it first reaches h. From then on the descent lemma applies, and a step lowers f by at least eta |∇f(x)|^2/2. On the sphere f varies by at most pi^2 L/4, so N gains at most pi^2 h/2.',
+      },
+      tightness: { ratio: 0.24, on: planarRayleighQuotient(1000, 1) },
       mutants: {
         '(1 + pi^2*h/2)*size^2': {
           counterexample: planarRayleighQuotient(1000, 1),
@@ -50,10 +48,12 @@ export default theorem({
       },
     },
     descent: {
-      claim: 'eta*(1 - h/2)*|∇f(x)|^2 <= f(x) - f(x+) when h <= 1',
       summary: 'a short step descends',
-      standing:
-        'derived: The norm never falls below |x0|, also along a step, so the curvature is at most L/|x0|^2. Apply the descent lemma.',
+      claim: 'eta*(1 - h/2)*|∇f(x)|^2 <= f(x) - f(x+) when h <= 1',
+      provenance: {
+        derived:
+          'The norm never falls below |x0|, also along a step, so the curvature is at most L/|x0|^2. Apply the descent lemma.',
+      },
       mutants: {
         'eta*|∇f(x)|^2 <= f(x) - f(x+) when h <= 1': {
           counterexample: planarRayleighQuotient(0.2, 20),
@@ -62,14 +62,15 @@ export default theorem({
       },
     },
   },
+
+  source: 'arora2019',
+
   proofIdea:
     'The gradient is orthogonal to the weights, so a step adds its own square to their squared norm. Below ' +
     '$\\eta L$ that norm may jump, but by $\\eta^2L^2/\\|x\\|^2$ at most. Above it steps descend, and add at most ' +
     '$2\\eta$ times the decrease of the loss, whose range is below $\\pi^2L/4$. So the squared steps have a bounded ' +
     'sum.',
 
-  examples: planarRayleighQuotient(0.2, 20),
-  testRanges: { h: '[0.01, 1000]' },
   without: {
     'weights that may grow': {
       method: 'x+ = (x - eta*∇f(x))*|x|/|x - eta*∇f(x)|',
@@ -77,6 +78,14 @@ export default theorem({
       reason: 'if the weights are projected onto a sphere, a large effective step size never decreases',
     },
   },
+  examples: planarRayleighQuotient(0.2, 20),
+  testRanges: { h: '[0.01, 1000]' },
+
+  notes:
+    '|x| |∇f(x)| is the gradient norm at the normalized weights. Steps that are too large increase |x|, which ' +
+    'lowers the effective step size. The source has the same rate with other constants. The rate also ' +
+    'holds for -f, so only the claim on one step excludes gradient ascent.',
+  tier: 'core',
 });
 
 function planarRayleighQuotient(h: number, T: number, start = [1, 1]) {

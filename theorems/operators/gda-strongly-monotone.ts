@@ -11,10 +11,6 @@ export default theorem({
   summary:
     'For a $\\mu$-strongly monotone, $L$-Lipschitz operator, $\\|x_k - x^*\\|^2 \\le (1 - 2\\eta\\mu + \\eta^2 ' +
     'L^2)^k D^2$',
-  notes:
-    'With eta = h mu/L^2 a step leaves at most 1 - h (2 - h)/kappa^2 of the squared distance: kappa enters squared, ' +
-    'for strong monotonicity does not forbid rotation.',
-  source: 'facchinei2003, Section 12.1',
 
   assumes: ['strongly-monotone(mu)@A', 'lipschitz-operator(L)@A', 'zero'],
   method: forwardStep,
@@ -22,7 +18,7 @@ export default theorem({
   claims: {
     general: {
       claim: 'distSquared <= (1 - 2*eta*mu + eta^2*L^2)^k * D^2',
-      standing: 'facchinei2003, Section 12.1',
+      provenance: { published: 'facchinei2003, Section 12.1' },
       proof: {
         assuming: ['mu <= L'],
         invariant: '|x - x*|^2 <= (1 - 2*eta*mu + eta^2*L^2)^k*D^2',
@@ -32,7 +28,10 @@ export default theorem({
           'lipschitz-operator@A(x, x*)': 'eta^2',
         },
       },
-      attainedAt: [dampedRotation(0.1, 1, 1, 30), dampedRotation(1, 1, 0.5, 10), dampedRotation(2, 0.3, 1.5, 5)],
+      tightness: {
+        ratio: 1,
+        on: [dampedRotation(0.1, 1, 1, 30), dampedRotation(1, 1, 0.5, 10), dampedRotation(2, 0.3, 1.5, 5)],
+      },
       mutants: {
         '(1 - mu/L)^(2*k) * D^2': 'claims the contraction factor of gradient descent on a strongly convex function',
         '(1 - mu^2/L^2)^(2*k) * D^2': 'squares the contraction factor of the optimal step size',
@@ -46,6 +45,9 @@ export default theorem({
       },
     },
   },
+
+  source: 'facchinei2003, Section 12.1',
+
   without: {
     'strongly-monotone': {
       counterexample: on(rotationField({ speeds: [1], start: [{ u: 1, v: 0 }] }), { h: 1, T: 5, mu: 0.5 }),
@@ -56,4 +58,8 @@ export default theorem({
       reason: 'the Lipschitz constant is twice the assumed L',
     },
   },
+
+  notes:
+    'With eta = h mu/L^2 a step leaves at most 1 - h (2 - h)/kappa^2 of the squared distance: kappa enters squared, ' +
+    'for strong monotonicity does not forbid rotation.',
 });

@@ -7,8 +7,6 @@ export default theorem({
   summary:
     'Each damped Newton step decreases a self-concordant function by at least $\\lambda - \\log(1 + \\lambda)$, ' +
     'where $\\lambda$ is the Newton decrement',
-  source: ['nesterov2018, Theorems 5.1.15 and 5.2.1', 'nesterov1994'],
-  tier: 'core',
 
   assumes: ['self-concordant(s)', 'twice-differentiable', 'minimizer'],
   method: dampedNewton,
@@ -21,8 +19,8 @@ export default theorem({
   claims: {
     decrease: {
       claim: 'gap + s*(before - log(1 + before)) <= gap_{k-1} when k >= 1',
-      standing: 'nesterov2018, Theorem 5.1.15',
-      attainedAt: barrier(3),
+      provenance: { published: 'nesterov2018, Theorem 5.1.15' },
+      tightness: { ratio: 1, on: barrier(3) },
       mutants: { 'gap + s*before^2/2 <= gap_{k-1}': 'claims the decrease of a full Newton step on a quadratic' },
       without: {
         'self-concordant': {
@@ -33,27 +31,32 @@ export default theorem({
       },
     },
     gap: {
-      claim: 'gap + s*r <= -s*log(1 - r) when r < 1',
       summary: 'near the minimizer, the decrement bounds the gap',
-      standing: 'nesterov2018, Theorem 5.2.1',
-      attainedAt: barrier(0.5),
+      claim: 'gap + s*r <= -s*log(1 - r) when r < 1',
+      provenance: { published: 'nesterov2018, Theorem 5.2.1' },
+      tightness: { ratio: 1, on: barrier(0.5) },
       mutants: { 'gap <= s*r^2/2': 'claims the value lambda^2/2 of a quadratic' },
     },
     next: {
-      claim: 'r <= before^2*(2 + before)/(1 + before) when k >= 1',
       summary: 'the decrement converges quadratically',
-      standing: 'nesterov2018',
-      tightness: { 0.9: barrier(0.99) },
+      claim: 'r <= before^2*(2 + before)/(1 + before) when k >= 1',
+      provenance: { published: 'nesterov2018' },
+      tightness: { ratio: 0.9, on: barrier(0.99) },
       mutants: {
         'before^2': 'omits the factor (2 + lambda)/(1 + lambda), which is close to 2 for a small decrement lambda',
       },
     },
   },
+
+  source: ['nesterov2018, Theorems 5.1.15 and 5.2.1', 'nesterov1994'],
+
   proofIdea:
     'Self-concordance bounds how fast the curvature can grow along a step, in its own norm. Integrated twice, that ' +
     'bounds the loss from above. The damped step minimizes this bound.',
 
   testRanges: { T: '1..10' },
+
+  tier: 'core',
 });
 
 function barrier(start: number) {

@@ -6,11 +6,6 @@ export default theorem({
   summary:
     'On a quadratic with curvature $h$, SGD with batch size $B$ has the stationary variance $\\frac{\\eta}{B h (2 ' +
     '- \\eta h)}$, which for small $\\eta h$ depends only on $\\eta/B$',
-  notes:
-    'The source proposes the rule as a heuristic and states no theorem. The claims make it exact on a quadratic, ' +
-    'where the gradient of one example has noise of variance 1.',
-  source: 'goyal2017, for the rule',
-  tier: 'core',
 
   assumes: ['isotropic(h)'],
   method: ['i = 1..B', 'j = 1..M', 'x+ = x - eta*mean_i g_i(x)', 'y+ = y - c*eta*mean_j g_j(y)', 'y0 = x0'],
@@ -26,7 +21,7 @@ export default theorem({
   claims: {
     floor: {
       claim: 'Var[x] = eta/(B*h*(2 - eta*h))',
-      standing: 'derived: The stationary variance solves V = (1 - eta h)^2 V + eta^2/B.',
+      provenance: { derived: 'The stationary variance solves V = (1 - eta h)^2 V + eta^2/B.' },
       mutants: {
         'eta/(2*h*B)': 'uses the approximation for small step sizes',
         'eta/(B^2*h*(2 - eta*h))': 'claims a variance of order 1/B^2 instead of 1/B',
@@ -34,7 +29,7 @@ export default theorem({
     },
     scaling: {
       claim: 'Var[y] = Var[x]*(2 - eta*h)/(2 - c*eta*h)',
-      standing: 'derived: Apply the claim `floor` with the step size c eta and the batch size c B.',
+      provenance: { derived: 'Apply the claim `floor` with the step size c eta and the batch size c B.' },
       mutants: { 'Var[x]': 'claims that the linear scaling rule is exact' },
       without: {
         'a step size proportional to the batch size': {
@@ -51,10 +46,18 @@ export default theorem({
       },
     },
   },
+
+  source: 'goyal2017, for the rule',
+
   proofIdea: 'A step turns the variance $V$ into $(1 - \\eta h)^2 V + \\eta^2/B$. At rest that is $V$ again.',
 
-  testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },
   examples: tripledBatch(),
+  testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },
+
+  notes:
+    'The source proposes the rule as a heuristic and states no theorem. The claims make it exact on a quadratic, ' +
+    'where the gradient of one example has noise of variance 1.',
+  tier: 'core',
 });
 
 function tripledBatch() {

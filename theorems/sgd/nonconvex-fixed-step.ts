@@ -8,13 +8,12 @@ export default theorem({
     'With variance at most $\\sigma^2$ and $\\eta \\le 1/L$, the mean squared gradient norm of SGD is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + L\\eta\\sigma^2$ in expectation, which is $O(1/\\sqrt{T})$ for $\\eta \\propto ' +
     '1/\\sqrt{T}$',
-  source: 'ghadimi2013, Theorem 2.1 and Corollary 2.2',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
   parameters: { h: '(0, 2)', c: '(0, inf)', eta: 'min(h/L, c*sqrt(2*Delta/(L*sigma2*T)))' },
-  when: 'Delta > 0',
   where: ['start = 2*Delta / (eta*k*(2 - L*eta))', 'noise = L*eta*sigma2 / (2 - L*eta)'],
+  when: 'Delta > 0',
   symbols: {
     h: 'upper limit of the step size, in units of 1/L',
     c: 'step size divided by the optimal one for the noise level',
@@ -24,8 +23,10 @@ export default theorem({
   claims: {
     general: {
       claim: 'E[meanGradSquared] <= start + noise when k >= 1',
-      standing: 'ghadimi2013, Theorem 2.1',
-      seen: 'only in a Lean transcription of arXiv v1, and as quoted in arXiv:1910.01845v1, Theorem 6',
+      provenance: {
+        published: 'ghadimi2013, Theorem 2.1',
+        versionRead: 'only in a Lean transcription of arXiv v1, and as quoted in arXiv:1910.01845v1, Theorem 6',
+      },
       proofSketch: [
         {
           statement: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',
@@ -49,8 +50,11 @@ export default theorem({
         step: { 'descent(x, x+)': '1', 'bounded-variance': 'L*eta^2/2' },
         conclusion: { scale: 'eta*(1 - L*eta/2)*k', 'bounded-below(x)': '1' },
       },
-      attainedAt: on(noiseless(), { h: 1.9, c: 1000, T: 40 }),
-      tightness: { 0.98: on(noisy(1), { h: 1.5, c: 1000, T: 120 }), 0.95: on(noisy(0.1), { h: 0.5, c: 1000, T: 20 }) },
+      tightness: [
+        { ratio: 1, on: on(noiseless(), { h: 1.9, c: 1000, T: 40 }) },
+        { ratio: 0.98, on: on(noisy(1), { h: 1.5, c: 1000, T: 120 }) },
+        { ratio: 0.95, on: on(noisy(0.1), { h: 0.5, c: 1000, T: 20 }) },
+      ],
       mutants: {
         start: 'omits the noise floor',
         'start + noise/2': 'halves the noise floor',
@@ -78,6 +82,8 @@ export default theorem({
       },
     },
   },
+
+  source: 'ghadimi2013, Theorem 2.1 and Corollary 2.2',
 
   without: {
     'bounded-variance': {

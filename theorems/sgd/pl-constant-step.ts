@@ -7,12 +7,6 @@ export default theorem({
   summary:
     'Under the PL inequality with variance at most $\\sigma^2$, SGD with a constant $\\eta \\le 1/L$ converges at ' +
     'the rate $(1 - \\eta\\mu)^k$ to an expected gap of at most $\\frac{\\eta L \\sigma^2}{2\\mu}$',
-  notes:
-    'The first claim is the bound of Bottou, Curtis and Nocedal, who assume strong convexity and use only the PL ' +
-    'inequality. The second is the bound of Karimi et al., who assume E|g_k|^2 <= C2. No such constant exists on ' +
-    'the whole space, so C2 is a bound along the run, which the last claim confirms.',
-  source: ['bottou2018, Theorem 4.6', 'karimi2016, Theorem 4'],
-  tier: 'core',
 
   assumes: ['pl(mu)', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,
@@ -32,9 +26,11 @@ export default theorem({
   claims: {
     gap: {
       claim: 'E[gap] <= start + noise when eta*L <= 1 and mu <= L',
-      standing: 'bottou2018, Theorem 4.6',
-      seen: 'a conversion of the preprint',
-      differs: 'the PL inequality in place of strong convexity',
+      provenance: {
+        published: 'bottou2018, Theorem 4.6',
+        versionRead: 'a conversion of the preprint',
+        weakerHypotheses: 'the PL inequality in place of strong convexity',
+      },
       proofSketch: [
         {
           statement: 'E[f(x+)] <= f(x) - eta*|∇f(x)|^2 + L*eta^2/2*E[|g(x)|^2]',
@@ -61,7 +57,7 @@ export default theorem({
         invariant: 'gap - noise <= (1 - eta*mu)^k*(Delta - noise)',
         step: { invariant: '1 - eta*mu', 'descent(x, x+)': '1', 'pl(x)': 'eta/2', 'bounded-variance': 'L*eta^2/2' },
       },
-      attainedAt: on(noisyFromMinimizer(1), { eta: 0.25, T: 1 }),
+      tightness: { ratio: 1, on: on(noisyFromMinimizer(1), { eta: 0.25, T: 1 }) },
       mutants: {
         '(1 - eta*mu)^k*Delta': 'omits the error floor',
         'noise/2 + (1 - eta*mu)^k*(Delta - noise/2)': 'half the noise floor',
@@ -72,9 +68,9 @@ export default theorem({
       },
     },
     secondMoment: {
-      claim: 'E[gap] <= (1 - 2*mu*eta)^k*Delta + floor when 2*mu*eta < 1',
       summary: 'the bound of Karimi et al.',
-      standing: 'karimi2016, Theorem 4',
+      claim: 'E[gap] <= (1 - 2*mu*eta)^k*Delta + floor when 2*mu*eta < 1',
+      provenance: { published: 'karimi2016, Theorem 4' },
       proof: {
         each: ['4*mu <= L'],
         lemmas: {
@@ -99,7 +95,10 @@ export default theorem({
           bounded: 'L^2*eta^2',
         },
       },
-      attainedAt: [on(noisyFromMinimizer(25), { eta: 0.25, T: 40 }), on(noisyFromMinimizer(1), { eta: 0.495, T: 20 })],
+      tightness: {
+        ratio: 1,
+        on: [on(noisyFromMinimizer(25), { eta: 0.25, T: 40 }), on(noisyFromMinimizer(1), { eta: 0.495, T: 20 })],
+      },
       mutants: {
         '(1 - 2*mu*eta)^k*Delta': 'omits the error floor',
         '(1 - 2*mu*eta)^k*Delta + floor/2': 'half the noise floor',
@@ -110,8 +109,8 @@ export default theorem({
       },
     },
     gradients: {
-      claim: 'E[gradSquared] <= C2 - sigma2 when mu <= L',
       summary: 'the second moment of the stochastic gradient is at most C2',
+      claim: 'E[gradSquared] <= C2 - sigma2 when mu <= L',
       proof: {
         invariant: 'gap <= (C2 - sigma2)/(2*L)',
         start: { Delta: '1' },
@@ -123,11 +122,12 @@ export default theorem({
         },
         conclusion: { invariant: '2*L', 'gradient-bound(x)': '2*L' },
       },
-      tightness: { 0.9: on(noisyFromMinimizer(1), { eta: 0.25, T: 40 }) },
+      tightness: { ratio: 0.9, on: on(noisyFromMinimizer(1), { eta: 0.25, T: 40 }) },
     },
   },
 
-  examples: on(noiselessQuadratic(1), { eta: 0.1, T: 40 }),
+  source: ['bottou2018, Theorem 4.6', 'karimi2016, Theorem 4'],
+
   without: {
     pl: {
       counterexample: on(huber({ L: 1, kink: 0.1, start: 10 }), noNoise({ sigma2: 0 }), { eta: 0.2, T: 60, mu: 0.5 }),
@@ -138,6 +138,13 @@ export default theorem({
       reason: 'the curvature is ten times the assumed L',
     },
   },
+  examples: on(noiselessQuadratic(1), { eta: 0.1, T: 40 }),
+
+  notes:
+    'The first claim is the bound of Bottou, Curtis and Nocedal, who assume strong convexity and use only the PL ' +
+    'inequality. The second is the bound of Karimi et al., who assume E|g_k|^2 <= C2. No such constant exists on ' +
+    'the whole space, so C2 is a bound along the run, which the last claim confirms.',
+  tier: 'core',
 });
 
 function noiselessQuadratic(start: number) {

@@ -8,10 +8,6 @@ export default theorem({
     'If $\\mathbb{E}\\|g\\|^2 \\le \\rho\\|\\nabla f\\|^2$, SGD with $\\eta = \\frac{1}{\\rho L}$ has a mean ' +
     'squared gradient norm of at most $\\frac{2\\rho L\\Delta}{k}$ in expectation, and converges linearly under ' +
     'the PL inequality',
-  notes:
-    'The source states the first bound for the smallest expected squared gradient norm, which is at most the mean.',
-  source: 'vaswani2019, Theorems 3 and 4',
-  tier: 'core',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'strong-growth(rho)'],
   method: stochasticGradientDescent,
@@ -20,19 +16,19 @@ export default theorem({
   claims: {
     gradients: {
       claim: 'E[meanGradSquared] <= 2*rho*L*Delta/k when k >= 1',
-      standing: 'vaswani2019, Theorems 3 and 4',
+      provenance: { published: 'vaswani2019, Theorems 3 and 4' },
       proof: {
         invariant: 'gap + eta/2*sum_{j<k} |∇f(x_j)|^2 <= Delta',
         step: { 'descent(x, x+)': '1', 'strong-growth': 'L*eta^2/2' },
         conclusion: { scale: 'eta/2*k', 'bounded-below(x)': '1' },
       },
-      tightness: { 0.95: noisyQuadratic([1], 0.5, 8) },
+      tightness: { ratio: 0.95, on: noisyQuadratic([1], 0.5, 8) },
       mutants: { '2*L*Delta/k': 'omits the factor rho' },
     },
     values: {
-      claim: 'E[gap] <= (1 - mu/(rho*L))^k*Delta',
       assumes: ['pl(mu)', 'minimizer'],
-      standing: 'vaswani2019, Theorems 3 and 4',
+      claim: 'E[gap] <= (1 - mu/(rho*L))^k*Delta',
+      provenance: { published: 'vaswani2019, Theorems 3 and 4' },
       proof: {
         assuming: ['mu < L'],
         cases: [
@@ -63,18 +59,24 @@ export default theorem({
           },
         ],
       },
-      attainedAt: noisyQuadratic([1], 1, 8),
+      tightness: { ratio: 1, on: noisyQuadratic([1], 1, 8) },
       mutants: { '(1 - 1.1*mu/(rho*L))^k*Delta': 'claims a decrease per iteration that is 10% larger' },
     },
   },
 
-  testRanges: { T: '1..6' },
+  source: 'vaswani2019, Theorems 3 and 4',
+
   without: {
     'strong-growth': {
       counterexample: on(quadratic({ spectrum: [1], start: [1] }), gaussian({ sigma2: 1 }), { T: 100, rho: 2 }),
       reason: 'additive noise does not vanish at the minimizer, and leaves a noise floor',
     },
   },
+  testRanges: { T: '1..6' },
+
+  notes:
+    'The source states the first bound for the smallest expected squared gradient norm, which is at most the mean.',
+  tier: 'core',
 });
 
 function noisyQuadratic(spectrum: number[], size: number, T: number) {

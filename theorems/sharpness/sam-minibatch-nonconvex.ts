@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'With $L$-smooth components, batch size $b$, $\\eta = \\frac{1}{L\\sqrt{T}}$ and $\\rho = \\frac{1}{L ' +
     'T^{1/4}}$, the expected mean squared gradient is at most $\\frac{4L\\Delta + 8\\sigma^2/b}{\\sqrt{T}}$',
-  source: 'andriushchenko2022, Theorem 2',
 
   assumes: ['finite-sum(n)', 'smooth(L)@each', 'bounded-below', 'uniform-sampling', 'dissimilarity(sigma2)'],
   method: minibatchSam,
@@ -16,9 +15,11 @@ export default theorem({
   claims: {
     rate: {
       claim: 'E[mean_{t<T} |∇f(x_t)|^2] <= 4*L*Delta/sqrt(T) + 8*sigma2/(b*sqrt(T))',
-      standing: 'andriushchenko2022, Theorem 2',
-      seen: 'only the theorem and its assumptions, as reproduced in the first author’s slides',
-      tightness: { 0.49: on(parabolas(1, 0), { b: 1, T: 1 }) },
+      provenance: {
+        published: 'andriushchenko2022, Theorem 2',
+        versionRead: 'only the theorem and its assumptions, as reproduced in the first author’s slides',
+      },
+      tightness: { ratio: 0.49, on: on(parabolas(1, 0), { b: 1, T: 1 }) },
       mutants: {
         '4*L*Delta/sqrt(T)': { counterexample: on(parabolas(0.01, 1), { b: 2, T: 3 }), reason: 'omits the noise term' },
         '4*L*Delta/T + 8*sigma2/(b*sqrt(T))': {
@@ -29,10 +30,13 @@ export default theorem({
     },
   },
 
+  source: 'andriushchenko2022, Theorem 2',
+
   proofIdea:
     'The ascent step changes the gradient of the batch by at most $L\\rho$ times its norm. The descent lemma then ' +
     'gives the decrease of SGD up to a constant factor, with a further noise term of order ' +
     '$\\eta L^2\\rho^2\\sigma^2/b$. For $L^2\\rho^2 = \\eta L$, both noise terms have the same order.',
+
   examples: noiseless(),
   testRanges: { T: '1..4', b: '1..2' },
 

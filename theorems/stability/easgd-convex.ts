@@ -15,7 +15,6 @@ export default theorem({
   title: 'Stability of elastic averaging SGD, smooth convex',
   summary:
     'The center has an expected generalization gap of at most $\\frac{\\beta}{\\alpha + \\beta} \\cdot \\frac{2G^2\\eta T}{n}$',
-  source: ['hardt2016, for the argument', 'zhang2015, for the method'],
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'uniform-sampling'],
   method: easgd({ al: 'alpha', be: 'beta' }),
@@ -35,21 +34,26 @@ export default theorem({
   claims: {
     gap: {
       claim: 'E[genGap] <= 2*G^2*eta*K/n',
-      standing: 'derived: The losses are G-Lipschitz, so G times the second claim bounds the expected gap.',
+      provenance: { derived: 'The losses are G-Lipschitz, so G times the second claim bounds the expected gap.' },
       mutants: { '2*G^2*eta*K/n^3': { counterexample: opposedLosses, reason: 'divides the bound by n^2' } },
     },
     distance: {
       claim: 'E[argStability] <= 2*G*eta*K/n',
-      standing: 'derived: docs/explanation/derivations.md#stability-of-elastic-averaging',
-      attainedAt: opposedLosses,
+      provenance: { derived: 'docs/explanation/derivations.md#stability-of-elastic-averaging' },
+      tightness: { ratio: 1, on: opposedLosses },
       mutants: {
         '2*G*eta*K/(p*n)': { counterexample: opposedLosses, reason: 'assumes that more workers improve the stability' },
       },
     },
   },
+
+  source: ['hardt2016, for the argument', 'zhang2015, for the method'],
+
   proofIdea:
     'A step on a common example is nonexpansive. So the distances of the workers and of the centers obey the linear recursion of the method itself.',
+
   testRanges: { p: '1..3' },
+
   notes:
     'The bound is ours. All workers sample from one training set. ' +
     'The center is more stable than SGD only because it moves more slowly.',

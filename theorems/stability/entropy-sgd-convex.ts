@@ -7,7 +7,6 @@ export default theorem({
   summary:
     'On $L$-smooth convex $G$-Lipschitz losses with $\\eta \\le 1/\\gamma$ and inner steps $\\tau \\le ' +
     '1/(\\gamma + L/2)$, the expected generalization gap is at most $\\frac{2G^2\\eta T}{n}$',
-  source: ['hardt2016, for the argument', 'chaudhari2017, for the method'],
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   method: entropySgd({ M: 'K' }),
@@ -22,27 +21,32 @@ export default theorem({
   claims: {
     gap: {
       claim: 'E[genGap] <= 2*G^2*eta*k/n',
-      standing:
-        'derived: Replace one example, and give both runs the same thermal noise. Let a and b be the expected distances of their outer and inner iterates. A Langevin step is a convex combination of x and a nonexpansive gradient step, so b+ <= (1 - tau gamma) b + tau gamma a + 2 tau G/n. Hence b <= a + 2 G/(gamma n) throughout, and a+ <= a + 2 eta G/n. The uniform stability G a bounds the expected gap.',
-      tightness: { 0.49: on(opposedLosses(), axisLosses({ d: 128 }), { K: 4, n: 1, T: 1 }) },
+      provenance: {
+        derived:
+          'Replace one example, and give both runs the same thermal noise. Let a and b be the expected distances of their outer and inner iterates. A Langevin step is a convex combination of x and a nonexpansive gradient step, so b+ <= (1 - tau gamma) b + tau gamma a + 2 tau G/n. Hence b <= a + 2 G/(gamma n) throughout, and a+ <= a + 2 eta G/n. The uniform stability G a bounds the expected gap.',
+      },
+      tightness: { ratio: 0.49, on: on(opposedLosses(), axisLosses({ d: 128 }), { K: 4, n: 1, T: 1 }) },
       mutants: {
         '2*G^2*eta*k/n^2': 'claims a bound of order 1/n^2 instead of 1/n',
         '2*G^2*eta/n': 'claims a bound that does not grow with the number of iterations',
       },
     },
     distance: {
-      claim: 'E[argStability] <= 2*G*eta*k/n',
       summary: 'the expected distance of two runs with the same thermal noise',
-      standing: 'derived: The argument for the first claim bounds this distance, and then multiplies it by G.',
-      tightness: { 0.99: on(opposedLosses(), { n: 1 }) },
+      claim: 'E[argStability] <= 2*G*eta*k/n',
+      provenance: { derived: 'The argument for the first claim bounds this distance, and then multiplies it by G.' },
+      tightness: { ratio: 0.99, on: on(opposedLosses(), { n: 1 }) },
       mutants: { 'G*eta*k/n': 'halves the bound on the distance of the two runs' },
     },
   },
 
-  examples: opposedLosses(),
+  source: ['hardt2016, for the argument', 'chaudhari2017, for the method'],
+
   proofIdea:
     'The inner loop contracts toward the outer iterate, so a replaced example separates two inner loops by at most ' +
     'a further $2G/(\\gamma n)$. The outer step passes on the fraction $\\eta\\gamma$ of this.',
+
+  examples: opposedLosses(),
   testRanges: { K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
 
   notes:

@@ -16,16 +16,11 @@ export default theorem({
     'On an $L$-smooth function, a gradient step multiplies the distance between two points by at most $1 + \\eta L$; ' +
     'for $\\eta \\le 2/L$ it is nonexpansive if the function is convex, and a contraction if it is strongly convex ' +
     'and $\\eta < 2/L$',
-  setting: 'Let gradient descent run from two starts, $x_0$ and $y_0$.',
-  notes:
-    'Under strong convexity the source has the factor 1 - eta mu L/(mu + L) for step sizes up to 2/(mu + L). The ' +
-    'factor here is tight.',
-  source: ['hardt2016, Lemma 3.7', 'nesterov2018', 'polyak1987'],
 
+  setting: 'Let gradient descent run from two starts, $x_0$ and $y_0$.',
   assumes: ['smooth(L)'],
   computation: runs,
   parameters: { h: '(0, inf)', eta: 'h/L' },
-  testRanges: { T: '1..10', h: '(0, 3]' },
   symbols: {
     apart: '$\\|x_k - y_k\\|$ distance between two runs from different initial points [X]',
     apart0: '$\\|x_0 - y_0\\|$ distance between the initial points [X]',
@@ -33,12 +28,15 @@ export default theorem({
   claims: {
     smooth: {
       claim: 'apart <= (1 + eta*L)^k*apart0',
-      standing: 'hardt2016, Lemma 3.7',
+      provenance: { published: 'hardt2016, Lemma 3.7' },
       proof: {
         invariant: 'apart^2 <= (1 + h)^(2*k)*apart0^2',
         step: { invariant: '(1 + h)^2', 'smooth(query(k, 1), query(k, 2))': 'eta^2 + eta/L' },
       },
-      attainedAt: ({ h, T }) => on(saddle({ spectrum: [-1], start: [1] }), runs({ other: [2] }), { h, T }),
+      tightness: {
+        ratio: 1,
+        on: ({ h, T }) => on(saddle({ spectrum: [-1], start: [1] }), runs({ other: [2] }), { h, T }),
+      },
       mutants: {
         apart0: 'claims that the step is nonexpansive, which requires convexity',
         'exp(eta*L/2)^k*apart0': 'replaces the growth factor 1 + eta L by exp(eta L/2)',
@@ -55,10 +53,10 @@ export default theorem({
       },
     },
     convex: {
-      claim: 'apart <= apart0 when h <= 2',
-      assumes: ['convex'],
       summary: 'nonexpansive on convex functions',
-      standing: 'hardt2016, Lemma 3.7',
+      assumes: ['convex'],
+      claim: 'apart <= apart0 when h <= 2',
+      provenance: { published: 'hardt2016, Lemma 3.7' },
       proof: {
         invariant: 'apart^2 <= apart0^2',
         step: {
@@ -66,7 +64,7 @@ export default theorem({
           'interpolation(query(k, 2), query(k, 1))': '2*eta',
         },
       },
-      attainedAt: scalarQuadratic(2, 5),
+      tightness: { ratio: 1, on: scalarQuadratic(2, 5) },
       mutants: {
         '(1 - h/50)^k*apart0': 'claims a contraction, which requires strong convexity',
         'when h <= 2.5': {
@@ -82,9 +80,9 @@ export default theorem({
       },
     },
     stronglyConvex: {
-      claim: 'apart <= max(abs(1 - eta*mu), abs(1 - eta*L))^k*apart0',
-      assumes: ['strongly-convex(mu)'],
       summary: 'the tight factor on strongly convex functions',
+      assumes: ['strongly-convex(mu)'],
+      claim: 'apart <= max(abs(1 - eta*mu), abs(1 - eta*L))^k*apart0',
       proof: {
         assuming: ['mu < L'],
         cases: [
@@ -107,7 +105,10 @@ export default theorem({
           },
         ],
       },
-      attainedAt: [offsetAlongEigenvector([0.1, 1], [0, 1], 1, 5), offsetAlongEigenvector([0.1, 1], [1, 0], 1.95, 5)],
+      tightness: {
+        ratio: 1,
+        on: [offsetAlongEigenvector([0.1, 1], [0, 1], 1, 5), offsetAlongEigenvector([0.1, 1], [1, 0], 1.95, 5)],
+      },
       mutants: {
         'abs(1 - eta*mu)^k*apart0': 'omits the factor |1 - eta L|, which dominates for large step sizes',
         'max(abs(1 - eta*mu), abs(1 - eta*L))^(2*k)*apart0': 'uses the contraction factor of the squared distance',
@@ -120,4 +121,12 @@ export default theorem({
       },
     },
   },
+
+  source: ['hardt2016, Lemma 3.7', 'nesterov2018', 'polyak1987'],
+
+  testRanges: { T: '1..10', h: '(0, 3]' },
+
+  notes:
+    'Under strong convexity the source has the factor 1 - eta mu L/(mu + L) for step sizes up to 2/(mu + L). The ' +
+    'factor here is tight.',
 });

@@ -8,7 +8,6 @@ export default theorem({
     'Gaussian smoothing of width $\\sigma$ makes a 1-Lipschitz loss $\\beta$-smooth with $\\beta = ' +
     '1/\\sigma$, so SGD with step sizes $c/t$ is uniformly stable with $\\epsilon = O(T^{\\beta ' +
     'c/(\\beta c + 1)}/n)$',
-  source: ['bisla2022', 'hardt2016, Theorem 3.12'],
 
   setting:
     'Let 1-Lipschitz losses in $[0, 1]$ be averaged over normal noise of standard deviation $\\sigma$ in each ' +
@@ -29,9 +28,11 @@ export default theorem({
     stable: {
       claim: 'E[change] <= (1 + 1/(beta*c))/(n - 1)*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))',
       samplingBound: '0 <= change <= ∞',
-      standing: 'bisla2022, proof of Theorem 3',
-      seen: 'only the supplement of a 2021 submission, whose numbers these are',
-      tightness: { 0.5: oneInfluentialExample() },
+      provenance: {
+        published: 'bisla2022, proof of Theorem 3',
+        versionRead: 'only the supplement of a 2021 submission, whose numbers these are',
+      },
+      tightness: { ratio: 0.5, on: oneInfluentialExample() },
       mutants: {
         '(1 + 1/(beta*c))/(n - 1)^2*(2*c)^(1/(beta*c + 1))*T^(beta*c/(beta*c + 1))': {
           counterexample: oneInfluentialExample(),
@@ -40,20 +41,24 @@ export default theorem({
       },
     },
     smooth: {
-      claim: 'curvature <= beta',
       summary: 'the curvature of the smoothed loss',
-      standing: 'bisla2022, Theorem 1',
-      seen: 'only the supplement of a 2021 submission, whose numbers these are',
-      tightness: { 0.79: atKink() },
+      claim: 'curvature <= beta',
+      provenance: {
+        published: 'bisla2022, Theorem 1',
+        versionRead: 'only the supplement of a 2021 submission, whose numbers these are',
+      },
+      tightness: { ratio: 0.79, on: atKink() },
       mutants: { '3/4*beta': 'claims the smoothness constant 3/4*beta' },
     },
     'sharper stability': {
+      summary: 'a smaller power of T, from the tight smoothness constant',
       claim: 'E[change] <= (1 + 1/(b*c))/(n - 1)*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))',
       samplingBound: '0 <= change <= ∞',
-      summary: 'a smaller power of T, from the tight smoothness constant',
-      standing:
-        'derived: The smoothed loss has values in [0, 1], is 1-Lipschitz, and is b-smooth by the last claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
-      tightness: { 0.5: oneInfluentialExample() },
+      provenance: {
+        derived:
+          'The smoothed loss has values in [0, 1], is 1-Lipschitz, and is b-smooth by the last claim. Apply Theorem 3.12 of Hardt, Recht and Singer.',
+      },
+      tightness: { ratio: 0.5, on: oneInfluentialExample() },
       mutants: {
         '(1 + 1/(b*c))/(n - 1)^2*(2*c)^(1/(b*c + 1))*T^(b*c/(b*c + 1))': {
           counterexample: oneInfluentialExample(),
@@ -62,20 +67,23 @@ export default theorem({
       },
     },
     'tight smoothness': {
-      claim: 'curvature <= sqrt(2/pi)/s',
       summary: 'the tight bound on the curvature',
-      standing: 'derived: The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).',
-      attainedAt: atKink(),
+      claim: 'curvature <= sqrt(2/pi)/s',
+      provenance: { derived: 'The second derivative of E[h(u + s z)] is E[z h’(u + s z)]/s, and E|z| = sqrt(2/pi).' },
+      tightness: { ratio: 1, on: atKink() },
       mutants: {
         '1/(sqrt(2*pi)*s)': 'claims the curvature of a smoothed ReLU, which is half that of a smoothed absolute value',
       },
     },
   },
 
+  source: ['bisla2022', 'hardt2016, Theorem 3.12'],
+
   proofIdea:
     'The smoothed loss has a curvature of at most $\\beta = 1/\\sigma$. The two runs are equal until the replaced ' +
     'example is drawn, which is unlikely in the first iterations. After that, the step sizes $c/t$ let their ' +
     'distance grow only polynomially in $t$.',
+
   testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
 
   notes:

@@ -7,11 +7,6 @@ export default theorem({
   summary:
     'For convex $L$-smooth components with a $\\mu$-strongly convex mean, each epoch of $m$ steps multiplies the ' +
     'expected gap by at most $\\frac{1}{\\mu\\eta(1 - 2L\\eta)m} + \\frac{2L\\eta}{1 - 2L\\eta}$',
-  notes:
-    'The next snapshot is a random inner iterate. The factor is below 1 only for eta < 1/(4L) and long enough ' +
-    'epochs; with eta = 1/(10L) and m = 50 L/mu it is 1/2.',
-  source: 'johnson2013, Theorem 1',
-  tier: 'core',
 
   assumes: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'strongly-convex(mu)', 'minimizer'],
   method: svrg,
@@ -21,7 +16,7 @@ export default theorem({
   claims: {
     epoch: {
       claim: 'E[gap] <= (1/(mu*eta*(1 - 2*L*eta)*m) + 2*L*eta/(1 - 2*L*eta))^k*Delta',
-      standing: 'johnson2013, Theorem 1',
+      provenance: { published: 'johnson2013, Theorem 1' },
       proofSketch: [
         {
           statement: 'E[|v_t|^2] <= 4*L*(f(y_t) - f* + f(x) - f*)',
@@ -40,7 +35,10 @@ export default theorem({
         },
         { statement: '|x - x*|^2 <= 2/mu*(f(x) - f*)', reason: '$f$ is strongly convex', uses: ['strongly-convex'] },
       ],
-      tightness: { 0.19: scalarQuadratics([1, 1], { eta: '0.2/L', m: 3 }), 0.41: singleComponent() },
+      tightness: [
+        { ratio: 0.19, on: scalarQuadratics([1, 1], { eta: '0.2/L', m: 3 }) },
+        { ratio: 0.41, on: singleComponent() },
+      ],
       mutants: {
         '2*L*eta/(1 - 2*L*eta)*Delta': 'omits the first term',
         '(1/(mu*eta*m^2) + 2*L*eta)/(1 - 2*L*eta)*Delta': 'replaces m by m^2',
@@ -49,14 +47,21 @@ export default theorem({
     },
   },
 
-  testRanges: { T: '1', m: '2..64' },
-  examples: scalarQuadratics([1, 0.5], { eta: '0.05/L', m: 64 }),
+  source: 'johnson2013, Theorem 1',
+
   without: {
     'strongly-convex': {
       counterexample: on(scalarQuadratics([0.1, 0.1], { eta: '0.2/L', m: 4 }), { mu: 100, L: 1 }),
       reason: 'the assumed mu is 1,000 times the true one',
     },
   },
+  examples: scalarQuadratics([1, 0.5], { eta: '0.05/L', m: 64 }),
+  testRanges: { T: '1', m: '2..64' },
+
+  notes:
+    'The next snapshot is a random inner iterate. The factor is below 1 only for eta < 1/(4L) and long enough ' +
+    'epochs; with eta = 1/(10L) and m = 50 L/mu it is 1/2.',
+  tier: 'core',
 });
 
 /** A sum of one-dimensional quadratics with the minimizer 0, started at 1. */

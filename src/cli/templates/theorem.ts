@@ -10,7 +10,6 @@ const worstCase = (h: number, T: number) => on(huber({ L: 1, kink: 1 / (2 * T * 
 export default theorem({
   title: 'my-bound: gradient descent, convex',
   summary: 'With step size h/L and h <= 1, the optimality gap decreases as O(1/k).',
-  source: 'notes: where the claim is published, or how it was derived',
 
   // The assumptions. Their constants, such as L, can be used in the formulas below.
   assumes: ['convex', 'smooth(L)', 'minimizer'],
@@ -24,8 +23,10 @@ export default theorem({
   // Other forms: 'E[gap] <= ...', 'P[gap <= ...] >= 1 - delta', '... when k >= 1'.
   claim: 'gap <= L*D^2 / (4*k*h + 2)',
 
-  // Optional test cases that attain the bound. A bound that is 0.1% smaller must be refuted on them.
-  attainedAt: [worstCase(1, 10), worstCase(0.5, 4)],
+  source: 'notes: where the claim is published, or how it was derived',
+
+  // Optional test cases on which measured/bound reaches a ratio. With 1, a bound that is 0.1% smaller must be refuted.
+  tightness: { ratio: 1, on: [worstCase(1, 10), worstCase(0.5, 4)] },
 
   // Optional mutants: false variants that the check must refute, which shows that it is able to fail.
   mutants: { 'L*D^2 / (2*k + 1)^2': 'an accelerated rate' },
