@@ -17,7 +17,7 @@
  * @module
  */
 
-export type { Facts } from './model/problems/facts.js';
+export type { Constants, ScenarioNoise, ScenarioProblem } from './model/problems/declaredFacts.js';
 export { generic } from './model/problems/functions/buildingBlock.js';
 export { diagonalQuadratic } from './model/problems/functions/diagonalQuadratic.js';
 export { l1Norm } from './model/problems/functions/l1Norm.js';
@@ -44,7 +44,7 @@ export {
   record,
   table,
 } from './model/problems/generators.js';
-export type { Losses, Noise, Objective, Operator, Problem, Proximal } from './model/problems/problem.js';
+export type { Losses, Objective, Operator, Proximal } from './model/problems/problem.js';
 export type { Family, Scale } from './model/problems/scenario.js';
 export { largestCurvature, safelyAbove, safelyBelow, smallestCurvature } from './numerics/gram.js';
 export type { Stream } from './numerics/random.js';

@@ -9,6 +9,7 @@
 
 export { countWork } from './common/work.js';
 export { ERRORS, errorDirection } from './model/problems/errorDirection.js';
+export type { Facts } from './model/problems/facts.js';
 export { perField } from './model/problems/functions/buildingBlock.js';
 export { constant } from './model/problems/functions/constant.js';
 export { cubicSum, cubicSumNewton, cubicSumStep, regularizedStep, smallest } from './model/problems/functions/cubic.js';
@@ -43,12 +44,12 @@ export { logCosh } from './model/problems/functions/logCosh.js';
 export { logisticDivergence } from './model/problems/functions/logisticDivergence.js';
 export { metropolis, withRandomMatchings } from './model/problems/functions/mixingMatrix.js';
 export {
-  boundedFacts,
   exactQuotient,
   lipschitzOf,
+  normBounds,
   roundedDown,
   roundedUp,
-  unbiasedFacts,
+  varianceBounds,
 } from './model/problems/functions/noiseFacts.js';
 export { nonexpansiveInterpolant } from './model/problems/functions/nonexpansiveInterpolant.js';
 export { normalizedLinear } from './model/problems/functions/normalizedLinear.js';
@@ -92,7 +93,7 @@ export {
   tiltedMatrix,
 } from './model/problems/functions/workerMatrices.js';
 export { count, generatedAs, matrixOrder, proportion } from './model/problems/generators.js';
-export { UNIFORM_SAMPLING } from './model/problems/problemSetup.js';
+export type { Problem as ProblemWithFacts } from './model/problems/problem.js';
 export { SEGMENT_FIELDS, segmentSequence } from './model/problems/segments.js';
 export { kernelWork, subview } from './numerics/arena.js';
 export { accurateDot, accurateSum } from './numerics/compensated.js';

@@ -44,7 +44,7 @@ export function system(name: string, d: number): System {
 const scenarioOf = (name: string) =>
   scenario({
     title: `Least squares, ${name}`,
-    satisfies: '',
+    satisfies: [],
     instance: record({ d: integer(1, 1000) }),
     build({ d }) {
       const { rows, offsets, minimizer } = system(name, d);
@@ -55,16 +55,15 @@ const scenarioOf = (name: string) =>
         minimum: 0,
         objective: ridges(square, rows, offsets),
         components: rows.map((row, i) => ridges(square, [row], [offsets[i]])),
-        facts: {},
       };
     },
   });
 
 const sampling = noise({
   title: 'One equation a step',
-  satisfies: '',
+  satisfies: [],
   instance: record({}),
-  build: () => ({ facts: {}, sampling: 'uniform' }),
+  build: () => ({ sampling: 'uniform' }),
 });
 
 const underTest: TheoremUnderTest = theoremUnderTest(

@@ -1,11 +1,11 @@
 /** Helpers that the compressors share. */
 
 import { InstanceError } from 'boundlab';
-import type { Problem } from 'boundlab/functions';
+import type { ScenarioProblem } from 'boundlab/functions';
 import { count } from 'boundlab/internal';
 
 /** Returns the dimension of the compressed vectors, on which the constants of a compressor depend. */
-export function dimensionOf(problem: Problem | undefined): number {
+export function dimensionOf(problem: ScenarioProblem | undefined): number {
   if (problem) return problem.dim;
   throw new InstanceError({
     where: 'compressor',

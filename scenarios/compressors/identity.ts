@@ -8,11 +8,11 @@ import { record } from 'boundlab/functions';
 export const identity = compressor({
   title: 'No compression',
   idle: true,
-  satisfies: 'contraction unbiased-compressor',
+  satisfies: ['contraction(delta)', 'unbiased-compressor(omega)'],
   instance: record({}),
 
   build: () => ({
-    facts: { contraction: [1], 'unbiased-compressor': [0] },
+    constants: { delta: 1, omega: 0 },
     compress(_A, x, out) {
       for (let i = 0; i < out.length; i++) out[i] = x[i];
     },

@@ -40,14 +40,14 @@ export function qsgdOutcomes(A: Field, x: readonly Scalar[], levels: number): Ou
  */
 export const qsgd = compressor({
   title: 'QSGD stochastic quantization',
-  satisfies: 'unbiased-compressor',
+  satisfies: ['unbiased-compressor(omega)'],
   instance: record({ levels: count(1, 16) }),
 
   build({ levels }, problem) {
     const dim = dimensionOf(problem);
     const omega = Math.min(dim / (4 * levels ** 2), Math.sqrt(dim) / levels);
     return {
-      facts: { 'unbiased-compressor': [omega] },
+      constants: { omega },
       compress(A, x, out, stream) {
         for (const [i, { near, far, probability }] of qsgdOutcomes(A, x, levels).entries())
           out[i] = A.compare(A.of(stream.uniform()), probability) < 0 ? far : near;

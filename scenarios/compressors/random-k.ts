@@ -29,7 +29,7 @@ const instance = record({ entries: entriesKept });
  */
 export const randomK = compressor({
   title: 'Random-k, unscaled',
-  satisfies: 'contraction',
+  satisfies: ['contraction(delta)'],
   instance,
 
   build({ entries }, problem) {
@@ -37,7 +37,7 @@ export const randomK = compressor({
     const k = Math.min(entries, dim);
     const select = selection(k, dim);
     return {
-      facts: { contraction: [k / dim] },
+      constants: { delta: k / dim },
       compress(A, x, out, stream) {
         for (let i = 0; i < dim; i++) out[i] = x[i];
         select(out, A.of(0), stream);
@@ -49,7 +49,7 @@ export const randomK = compressor({
 /** Keeps k = `entries` random entries and multiplies them by d/k. It is unbiased with exactly omega = d/k - 1 for every vector. */
 export const scaledRandomK = compressor({
   title: 'Random-k, scaled to be unbiased',
-  satisfies: 'unbiased-compressor',
+  satisfies: ['unbiased-compressor(omega)'],
   instance,
 
   build({ entries }, problem) {
@@ -57,7 +57,7 @@ export const scaledRandomK = compressor({
     const k = Math.min(entries, dim);
     const select = selection(k, dim);
     return {
-      facts: { 'unbiased-compressor': [dim / k - 1] },
+      constants: { omega: dim / k - 1 },
       compress(A, x, out, stream) {
         const factor = A.div(A.of(dim), A.of(k));
         for (let i = 0; i < dim; i++) out[i] = A.mul(factor, x[i]);

@@ -10,13 +10,13 @@ import { dimensionOf } from './dimension-of.js';
  */
 export const scaledSign = compressor({
   title: 'Scaled sign',
-  satisfies: 'contraction',
+  satisfies: ['contraction(delta)'],
   instance: record({}),
 
   build(_instance, problem) {
     const dim = dimensionOf(problem);
     return {
-      facts: { contraction: [1 / dim] },
+      constants: { delta: 1 / dim },
       compress(A, x, out) {
         let sum = A.of(0);
         for (let i = 0; i < dim; i++) sum = A.add(sum, A.abs(x[i]));

@@ -9,14 +9,14 @@ import { dimensionOf, entriesKept } from './dimension-of.js';
  */
 export const topK = compressor({
   title: 'Top-k',
-  satisfies: 'contraction',
+  satisfies: ['contraction(delta)'],
   instance: record({ entries: entriesKept }),
 
   build({ entries }, problem) {
     const dim = dimensionOf(problem);
     const k = Math.min(entries, dim);
     return {
-      facts: { contraction: [k / dim] },
+      constants: { delta: k / dim },
       compress(A, x, out) {
         const order = Array.from({ length: dim }, (_, i) => i).sort(
           (i, j) => A.compare(A.abs(x[j]), A.abs(x[i])) || i - j,

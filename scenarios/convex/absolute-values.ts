@@ -9,7 +9,16 @@ import { lengthOf, separableFlow, slide } from 'boundlab/internal';
 export const absoluteValues = scenario({
   title: 'Weighted absolute values',
   formula: 'f(x) = sum_i weights_i*|x_i - center_i|',
-  satisfies: 'convex lipschitz minimizer sharp proximable flowing coordinates nonnegative',
+  satisfies: [
+    'convex',
+    'lipschitz(G)',
+    'minimizer',
+    'sharp(s)',
+    'proximable',
+    'flowing',
+    'coordinates(d)',
+    'nonnegative',
+  ],
   instance: record(
     {
       weights: list('d', positive(0.01, 10)),
@@ -34,16 +43,7 @@ export const absoluteValues = scenario({
           else out[i] = A.compare(offset, A.of(0)) > 0 ? A.sub(x[i], threshold) : A.add(x[i], threshold);
         }),
       flow: separableFlow(weights.map((weight, i) => slide(weight, center[i]))),
-      facts: {
-        convex: [],
-        lipschitz: [lengthOf(weights)],
-        minimizer: [],
-        nonnegative: [],
-        sharp: [Math.min(...weights)],
-        proximable: [],
-        flowing: [],
-        coordinates: [weights.length],
-      },
+      constants: { G: lengthOf(weights), s: Math.min(...weights), d: weights.length },
     };
   },
 });

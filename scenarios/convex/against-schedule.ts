@@ -11,7 +11,7 @@ import { generatedAs, resistingSlopes } from 'boundlab/internal';
 export const againstSchedule = scenario({
   title: 'Worst-case function of a step-size schedule',
   formula: 'f(x) = max(0, max_i (sum_{j<i} a_j*x_j + b_i*x_i - 1e-9*(i - 1)))',
-  satisfies: 'convex lipschitz minimizer',
+  satisfies: ['convex', 'lipschitz(G)', 'minimizer'],
   instance: generatedAs(
     record({ steps: list('n', positive(0.01, 10)) }, { n: [1, 8] }),
     record({ steps: list('n', positive(1e-6, 1e6)) }, { n: [1, 200] }),
@@ -28,7 +28,7 @@ export const againstSchedule = scenario({
       minimizer: start.map(() => 0),
       minimum: 0,
       objective,
-      facts: { convex: [], lipschitz: [lipschitz], minimizer: [] },
+      constants: { G: lipschitz },
     };
   },
 });

@@ -21,7 +21,7 @@ import { HUBER } from '../formulas.js';
 export const askewValley = scenario({
   title: 'Valley that is not aligned with the axes',
   formula: `f(x) = L*<u, x>^2/(2*|u|^2) + l*sum_i huber(x_i, kink), u = (1, direction), ${HUBER}`,
-  satisfies: 'convex smooth minimizer',
+  satisfies: ['convex', 'smooth(L)', 'minimizer'],
   instance: record(
     {
       L: positive(0.1, 10),
@@ -49,7 +49,7 @@ export const askewValley = scenario({
           normal.map(() => l),
         ),
       ]),
-      facts: { convex: [], smooth: [safelyAbove(L + l)], minimizer: [] },
+      constants: { L: safelyAbove(L + l) },
     };
   },
 });

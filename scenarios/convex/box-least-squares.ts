@@ -27,7 +27,7 @@ export const boxLeastSquares = scenario({
   formula:
     'f(x) = |rows*(x - c)|^2/2 - sum_i face_i*multipliers_i*(x_i - c_i) for |x_i| <= 1, ' +
     'c_i = interior_i if face_i = 0, else face_i',
-  satisfies: 'convex smooth constrained box bounded-set linearly-minimizable',
+  satisfies: ['convex', 'smooth(L)', 'constrained', 'box(Dinf)', 'bounded-set(diam)', 'linearly-minimizable'],
   instance: filter(
     record(
       {
@@ -56,14 +56,7 @@ export const boxLeastSquares = scenario({
       objective: shifted(sum([sumOfSquares(rows, 1), linear(force)]), minimizer),
       proximal: boxSet(lows, ones),
       linearMinimizer: boxCorner(lows, ones),
-      facts: {
-        convex: [],
-        smooth: [safelyAbove(largestCurvature(rows))],
-        constrained: [],
-        'linearly-minimizable': [],
-        box: [2],
-        'bounded-set': [safelyAbove(2 * Math.sqrt(face.length))],
-      },
+      constants: { L: safelyAbove(largestCurvature(rows)), Dinf: 2, diam: safelyAbove(2 * Math.sqrt(face.length)) },
     };
   },
 });

@@ -6,7 +6,7 @@ import { HUBER } from '../formulas.js';
 export const coordinateHuber = scenario({
   title: 'Sum of Huber functions of the coordinates',
   formula: `f(x) = L*sum_i huber(x_i, kink), ${HUBER}`,
-  satisfies: 'convex smooth minimizer coordinates coordinate-smooth',
+  satisfies: ['convex', 'smooth(L)', 'minimizer', 'coordinates(d)', 'coordinate-smooth(Lmax, d)'],
   instance: record({ L: positive(0.1, 10), kink: positive(1e-3, 10), start: list('d', real(-10, 10)) }, { d: [2, 4] }),
 
   build({ L, kink, start }) {
@@ -20,7 +20,7 @@ export const coordinateHuber = scenario({
         huberLink(kink),
         start.map(() => L),
       ),
-      facts: { convex: [], smooth: [L], minimizer: [], coordinates: [dim], 'coordinate-smooth': [L, dim] },
+      constants: { L, d: dim, Lmax: L },
     };
   },
 });

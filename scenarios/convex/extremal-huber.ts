@@ -12,7 +12,7 @@ import { HUBER } from '../formulas.js';
 export const extremalHuber = scenario({
   title: 'Huber function with its kink where the last step lands',
   formula: `f(x) = L*huber(x, D/(2*steps*h + 1)), ${HUBER}`,
-  satisfies: 'convex smooth lipschitz minimizer nonnegative',
+  satisfies: ['convex', 'smooth(L)', 'lipschitz(G)', 'minimizer', 'nonnegative'],
   instance: record({ steps: count(1, 60), h: positive(0.05, 2), L: positive(0.1, 10), D: positive(0.1, 10) }),
 
   build({ steps, h, L, D }) {
@@ -23,7 +23,7 @@ export const extremalHuber = scenario({
       minimizer: [0],
       minimum: 0,
       objective: separable(huberLink(kink), [L]),
-      facts: { convex: [], smooth: [L], lipschitz: [safelyAbove(L * kink)], minimizer: [], nonnegative: [] },
+      constants: { L, G: safelyAbove(L * kink) },
     };
   },
 });

@@ -11,7 +11,7 @@ import { pow } from 'boundlab/math';
 export const flatBottom = scenario({
   title: 'A valley with a flat bottom',
   formula: 'f(x) = weight*sum_i |x_i|^power',
-  satisfies: 'convex sublevel-smooth minimizer kl flowing',
+  satisfies: ['convex', 'sublevel-smooth(L)', 'minimizer', 'kl(theta, g)', 'flowing'],
   instance: filter(
     record({ power: real(2.5, 6), weight: positive(0.1, 10), start: list('d', real(-3, 3)) }, { d: [1, 4] }),
     'a start that is not the minimizer',
@@ -31,12 +31,10 @@ export const flatBottom = scenario({
         start.map(() => weight),
       ),
       flow: separableFlow(start.map(() => powerFlow(weight, power))),
-      facts: {
-        convex: [],
-        'sublevel-smooth': [safelyAbove(power * (power - 1) * weight * pow(level, 1 - 2 / power))],
-        minimizer: [],
-        flowing: [],
-        kl: [1 - 1 / power, safelyBelow(slope)],
+      constants: {
+        L: safelyAbove(power * (power - 1) * weight * pow(level, 1 - 2 / power)),
+        theta: 1 - 1 / power,
+        g: safelyBelow(slope),
       },
     };
   },

@@ -13,7 +13,7 @@ import { HUBER } from '../formulas.js';
 export const huber = scenario({
   title: 'Huber function of one variable',
   formula: `f(x) = L*huber(x, kink), ${HUBER}`,
-  satisfies: 'convex smooth lipschitz minimizer quadratic-growth flowing nonnegative',
+  satisfies: ['convex', 'smooth(L)', 'lipschitz(G)', 'minimizer', 'quadratic-growth(mu)', 'flowing', 'nonnegative'],
   instance: record({ L: positive(0.1, 10), kink: positive(1e-4, 10), start: real(-10, 10) }),
 
   build({ L, kink, start }) {
@@ -27,15 +27,7 @@ export const huber = scenario({
       minimum: 0,
       objective: separable(huberLink(kink), [L]),
       flow: separableFlow([huberFlow(L, kink)]),
-      facts: {
-        convex: [],
-        smooth: [L],
-        lipschitz: [L * kink],
-        minimizer: [],
-        nonnegative: [],
-        'quadratic-growth': [growth],
-        flowing: [],
-      },
+      constants: { L, G: L * kink, mu: growth },
     };
   },
 });

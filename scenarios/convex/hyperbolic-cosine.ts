@@ -6,7 +6,7 @@ import { hyperbolicCosine, planted } from 'boundlab/internal';
 export const hyperbolicBowl = scenario({
   title: 'Hyperbolic cosine',
   formula: 'f(x) = cosh(steepness*x) - 1',
-  satisfies: 'convex generalized-smooth minimizer',
+  satisfies: ['convex', 'generalized-smooth(L0, L1)', 'minimizer'],
   instance: record({ steepness: positive(0.1, 4), start: real(-4, 4) }),
 
   build: ({ steepness, start }) => ({
@@ -15,7 +15,7 @@ export const hyperbolicBowl = scenario({
     minimizer: [0],
     minimum: 0,
     objective: ridges(hyperbolicCosine, [[steepness]]),
-    facts: { convex: [], 'generalized-smooth': [steepness ** 2, steepness], minimizer: [] },
+    constants: { L0: steepness ** 2, L1: steepness },
   }),
 });
 
@@ -23,19 +23,14 @@ export const hyperbolicBowl = scenario({
 export const hyperbolicComponents = scenario({
   title: 'Hyperbolic cosines, each in its own coordinate',
   formula: 'f_i(x) = cosh(steepness*x_i) - 1',
-  satisfies: 'finite-sum convex@each generalized-smooth@each minimizer',
+  satisfies: ['finite-sum(n)', 'convex@each', 'generalized-smooth(L0, L1)@each', 'minimizer'],
   onlyFor: [['generalized-smooth@each']],
   instance: record({ steepness: positive(0.1, 4), start: list('n', real(-4, 4)) }, { n: [1, 4] }),
 
   build({ steepness, start }) {
     const zeros = start.map(() => 0);
     const bowls = start.map((_, i) => ridges(hyperbolicCosine, [zeros.with(i, steepness)]));
-    const facts = {
-      'finite-sum': [start.length],
-      'convex@each': [],
-      'generalized-smooth@each': [steepness ** 2, steepness],
-      minimizer: [],
-    };
-    return planted(bowls, { minimizer: zeros, start }, facts);
+    const constants = { n: start.length, L0: steepness ** 2, L1: steepness };
+    return planted(bowls, { minimizer: zeros, start }, constants);
   },
 });

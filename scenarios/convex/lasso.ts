@@ -26,7 +26,7 @@ import { hasNonzeroRow } from './rows.js';
 export const lasso = scenario({
   title: 'Lasso',
   formula: `f(x) = |rows*(x - c)|^2/2 - weight*<s, x>, ${LASSO_TERM}`,
-  satisfies: 'convex smooth composite',
+  satisfies: ['convex', 'smooth(L)', 'composite'],
   instance: filter(
     record(
       {
@@ -54,7 +54,7 @@ export const lasso = scenario({
       minimum: 0,
       objective: sum([shifted(ridges(square, rows), solution), linear(slope)]),
       proximal: l1Norm(weight),
-      facts: { convex: [], smooth: [L], composite: [] },
+      constants: { L },
     };
   },
 });

@@ -8,7 +8,7 @@ import { boxSet, linear, positive, record } from 'boundlab/functions';
 export const linearOnHalfLine = scenario({
   title: 'Linear function on the half-line',
   formula: 'f(x) = slope*x for x >= 0',
-  satisfies: 'convex smooth constrained',
+  satisfies: ['convex', 'smooth(L)', 'constrained'],
   instance: record({ slope: positive(0.001, 10), L: positive(0.1, 10), start: positive(0.1, 10) }),
 
   build({ slope, L, start }) {
@@ -19,7 +19,7 @@ export const linearOnHalfLine = scenario({
       minimum: 0,
       objective: linear([slope]),
       proximal: boxSet([0], [Number.POSITIVE_INFINITY]),
-      facts: { convex: [], smooth: [L], constrained: [] },
+      constants: { L },
     };
   },
 });

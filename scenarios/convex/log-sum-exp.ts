@@ -23,7 +23,7 @@ import { hasNonzeroRow, withBalancingRow } from './rows.js';
 export const logSumExp = scenario({
   title: 'Log-sum-exp',
   formula: `f(x) = temperature*log(mean_i exp(<a_i, x - center>/temperature)); ${BALANCED_ROWS}`,
-  satisfies: 'convex smooth lipschitz minimizer',
+  satisfies: ['convex', 'smooth(L)', 'lipschitz(G)', 'minimizer'],
   instance: filter(
     record(
       {
@@ -49,12 +49,7 @@ export const logSumExp = scenario({
       minimizer: center,
       minimum: 0,
       objective: shifted(piece(all, temperature), center),
-      facts: {
-        convex: [],
-        smooth: [safelyAbove(squaredDiameter / (4 * temperature))],
-        lipschitz: [Math.max(...all.map(lengthOf))],
-        minimizer: [],
-      },
+      constants: { L: safelyAbove(squaredDiameter / (4 * temperature)), G: Math.max(...all.map(lengthOf)) },
     };
   },
 });

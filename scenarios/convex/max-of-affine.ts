@@ -21,7 +21,7 @@ import { hasNonzeroRow, withBalancingRow } from './rows.js';
 export const maxOfAffine = scenario({
   title: 'Maximum of affine functions',
   formula: `f(x) = max(max_i <a_i, x - center>, max_j (<cuts_j, x - center> - offsets_j)); ${BALANCED_ROWS}`,
-  satisfies: 'convex lipschitz minimizer',
+  satisfies: ['convex', 'lipschitz(G)', 'minimizer'],
   instance: filter(
     record(
       {
@@ -46,7 +46,7 @@ export const maxOfAffine = scenario({
       minimizer: center,
       minimum: 0,
       objective: shifted(piece(all, [...balanced.map(() => 0), ...offsets]), center),
-      facts: { convex: [], lipschitz: [Math.max(...all.map(lengthOf))], minimizer: [] },
+      constants: { G: Math.max(...all.map(lengthOf)) },
     };
   },
 });

@@ -11,7 +11,7 @@ import { matrixOrder, sumOfSquares, sumOfSquaresHessian } from 'boundlab/interna
 export const nesterovWorst = scenario({
   title: "Nesterov's worst smooth function",
   formula: 'f(x) = L/8*(y_1^2 + sum_{i<d} (y_i - y_{i+1})^2 + y_d^2), y_i = x_i - unit*(d + 1 - i)',
-  satisfies: 'convex smooth minimizer quadratic nesterov-worst',
+  satisfies: ['convex', 'smooth(L)', 'minimizer', 'quadratic', 'nesterov-worst(L)'],
   instance: record({ d: matrixOrder(1, 24), L: positive(0.1, 10), unit: positive(0.01, 2) }),
 
   build({ d, L, unit }) {
@@ -26,7 +26,7 @@ export const nesterovWorst = scenario({
       minimum: 0,
       objective: shifted(sumOfSquares(differences, L / 4), minimizer),
       hessian: sumOfSquaresHessian(differences, L / 4),
-      facts: { convex: [], smooth: [L], minimizer: [], quadratic: [], 'nesterov-worst': [L] },
+      constants: { L },
     };
   },
 });

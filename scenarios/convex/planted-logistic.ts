@@ -11,7 +11,7 @@ import { hasNonzeroRow } from './rows.js';
 export const plantedLogistic = scenario({
   title: 'Logistic regression',
   formula: `f(x) = mean_i l(margins_i, <rows_i, x - center>), ${LOGISTIC_DIVERGENCE}`,
-  satisfies: 'convex smooth lipschitz minimizer',
+  satisfies: ['convex', 'smooth(L)', 'lipschitz(G)', 'minimizer'],
   instance: filter(
     record(
       {
@@ -35,12 +35,7 @@ export const plantedLogistic = scenario({
       minimizer: center,
       minimum: 0,
       objective: shifted(logisticDivergence(rows, margins), center),
-      facts: {
-        convex: [],
-        smooth: [L],
-        lipschitz: [safelyAbove(rows.reduce((sum, row) => sum + lengthOf(row), 0) / rows.length)],
-        minimizer: [],
-      },
+      constants: { L, G: safelyAbove(rows.reduce((sum, row) => sum + lengthOf(row), 0) / rows.length) },
     };
   },
 });

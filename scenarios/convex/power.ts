@@ -6,7 +6,7 @@ import { absolutePower } from 'boundlab/internal';
 export const power = scenario({
   title: 'Power of the absolute value',
   formula: 'f(x) = |x|^power',
-  satisfies: 'convex minimizer',
+  satisfies: ['convex', 'minimizer'],
   instance: record({ power: positive(1.1, 1.9), start: real(-10, 10) }),
 
   build({ power, start }) {
@@ -16,7 +16,6 @@ export const power = scenario({
       minimizer: [0],
       minimum: 0,
       objective: separable(absolutePower(power), [1]),
-      facts: { convex: [], minimizer: [] },
     };
   },
 });

@@ -6,7 +6,7 @@ import { quartic as link } from 'boundlab/internal';
 export const quartic = scenario({
   title: 'Quartic of one variable',
   formula: 'f(x) = weight*x^4/4',
-  satisfies: 'convex minimizer sublevel-smooth',
+  satisfies: ['convex', 'minimizer', 'sublevel-smooth(L)'],
   instance: record({ weight: positive(0.1, 10), start: real(-3, 3) }),
 
   build({ weight, start }) {
@@ -16,7 +16,7 @@ export const quartic = scenario({
       minimizer: [0],
       minimum: 0,
       objective: separable(link, [weight]),
-      facts: { convex: [], minimizer: [], 'sublevel-smooth': [safelyAbove(3 * weight * Math.max(start ** 2, 1e-6))] },
+      constants: { L: safelyAbove(3 * weight * Math.max(start ** 2, 1e-6)) },
     };
   },
 });

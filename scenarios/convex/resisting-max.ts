@@ -12,7 +12,7 @@ import { count, resistingMax as piece } from 'boundlab/internal';
 export const resistingMax = scenario({
   title: 'The max function that resists n subgradients',
   formula: 'f(x) = G*max(max_i x_i, |x - (s, ..., s)| - s*sqrt(n))',
-  satisfies: 'convex lipschitz minimizer constrained nemirovski-worst',
+  satisfies: ['convex', 'lipschitz(G)', 'minimizer', 'constrained', 'nemirovski-worst(scale)'],
   instance: record({ n: count(1, 30), G: positive(0.1, 10), s: positive(0.1, 10) }),
 
   build({ n, G, s }) {
@@ -27,13 +27,7 @@ export const resistingMax = scenario({
         everywhere.map((end) => -end),
         everywhere,
       ),
-      facts: {
-        convex: [],
-        lipschitz: [n === 1 ? G : safelyAbove(G)],
-        minimizer: [],
-        constrained: [],
-        'nemirovski-worst': [G],
-      },
+      constants: { G: n === 1 ? G : safelyAbove(G), scale: G },
     };
   },
 });

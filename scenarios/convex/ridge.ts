@@ -9,7 +9,7 @@ import { lengthOf } from 'boundlab/internal';
 export const ridge = scenario({
   title: 'Piecewise linear function, started on a kink',
   formula: 'f(x) = weight*max(0, cosine*x_1 + sqrt(1 - cosine^2)*|x_2|)',
-  satisfies: 'convex lipschitz minimizer',
+  satisfies: ['convex', 'lipschitz(G)', 'minimizer'],
   instance: record({ weight: positive(1, 100), cosine: real(0.05, 0.45), start: positive(0.1, 10) }),
 
   build({ weight, cosine, start }) {
@@ -26,7 +26,7 @@ export const ridge = scenario({
       minimizer: [0, 0],
       minimum: 0,
       objective: maxOfAffine(slopes, [0, 0, 0]),
-      facts: { convex: [], lipschitz: [lengthOf(slopes[0])], minimizer: [] },
+      constants: { G: lengthOf(slopes[0]) },
     };
   },
 });

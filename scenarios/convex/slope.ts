@@ -6,7 +6,7 @@ import { lengthOf } from 'boundlab/internal';
 export const slope = scenario({
   title: 'Linear function',
   formula: 'f(x) = <slope, x>',
-  satisfies: 'convex smooth lipschitz',
+  satisfies: ['convex', 'smooth(L)', 'lipschitz(G)'],
   instance: record(
     { slope: list('d', real(-3, 3)), L: positive(0.1, 10), start: list('d', real(-10, 10)) },
     { d: [1, 4] },
@@ -18,7 +18,7 @@ export const slope = scenario({
       start,
       objective: linear(slope),
       // A Lipschitz constant must be positive, and any will do for a constant function.
-      facts: { convex: [], smooth: [L], lipschitz: [lengthOf(slope) || 1] },
+      constants: { L, G: lengthOf(slope) || 1 },
     };
   },
 });

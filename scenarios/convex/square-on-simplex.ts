@@ -11,7 +11,7 @@ import { count, simplexCorner } from 'boundlab/internal';
 export const squareOnSimplex = scenario({
   title: 'Square on the simplex',
   formula: 'f(x) = L/2*|x|^2 on the simplex',
-  satisfies: 'convex smooth constrained bounded-set linearly-minimizable',
+  satisfies: ['convex', 'smooth(L)', 'constrained', 'bounded-set(diam)', 'linearly-minimizable'],
   instance: record({ L: positive(0.1, 10), n: count(2, 60) }),
 
   build({ L, n }) {
@@ -24,13 +24,7 @@ export const squareOnSimplex = scenario({
       objective: diagonalQuadratic(all.map(() => L)),
       proximal: simplexSet,
       linearMinimizer: simplexCorner,
-      facts: {
-        convex: [],
-        smooth: [L],
-        constrained: [],
-        'bounded-set': [Math.SQRT2 * (1 + 2 * Number.EPSILON)],
-        'linearly-minimizable': [],
-      },
+      constants: { L, diam: Math.SQRT2 * (1 + 2 * Number.EPSILON) },
     };
   },
 });

@@ -17,8 +17,17 @@ const fits = ({ dataset, start }: { dataset: DatasetName; start: number[] }): bo
 export const leastSquares = scenario({
   title: 'Least squares on real data',
   formula: `f_i(x) = (<a_i, x> - b_i)^2/2; ${DATA_ROWS}`,
-  satisfies:
-    'finite-sum quadratic strongly-convex smooth convex@each smooth@each minimizer variance-at-minimizer nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'quadratic',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'convex@each',
+    'smooth(Li)@each',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+    'nonnegative@each',
+  ],
   instance: filter(
     record({ dataset: choice(...DATASETS), samples: integer(40, 150), start: list('d', real(-2, 2)) }, { d: [2, 6] }),
     'no more coordinates than the data set has columns',
@@ -31,8 +40,17 @@ export const leastSquares = scenario({
 export const ridgeRegression = scenario({
   title: 'Ridge regression on real data',
   formula: `f_i(x) = (<a_i, x> - b_i)^2/2 + ridge/2*|x|^2; ${DATA_ROWS}`,
-  satisfies:
-    'finite-sum quadratic strongly-convex smooth strongly-convex@each smooth@each minimizer variance-at-minimizer nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'quadratic',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'strongly-convex(mui)@each',
+    'smooth(Li)@each',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+    'nonnegative@each',
+  ],
   instance: filter(
     record(
       {

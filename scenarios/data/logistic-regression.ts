@@ -22,8 +22,21 @@ function started(fitted: Fitted, start: readonly number[], startFraction: number
 export const logisticRegression = scenario({
   title: 'Logistic regression on real data',
   formula: `f_i(x) = log(1 + exp(-b_i*<a_i, x>)); ${DATA_ROWS}`,
-  satisfies:
-    'finite-sum convex smooth lipschitz convex@each smooth@each lipschitz@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz nondegenerate-minimizer nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'convex',
+    'smooth(L)',
+    'lipschitz(G)',
+    'convex@each',
+    'smooth(Li)@each',
+    'lipschitz(Gi)@each',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+    'twice-differentiable',
+    'hessian-lipschitz(M)',
+    'nondegenerate-minimizer(mu)',
+    'nonnegative@each',
+  ],
   // The adversarial search also tries twice the largest dimension, for which some data sets have too few columns.
   instance: filter(
     record(
@@ -46,8 +59,18 @@ export const logisticRegression = scenario({
 export const regularizedLogistic = scenario({
   title: 'Regularized logistic regression on real data',
   formula: `f_i(x) = log(1 + exp(-b_i*<a_i, x>)) + ridge/2*|x|^2; ${DATA_ROWS}`,
-  satisfies:
-    'finite-sum strongly-convex smooth strongly-convex@each smooth@each minimizer variance-at-minimizer twice-differentiable hessian-lipschitz nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'strongly-convex(mui)@each',
+    'smooth(Li)@each',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+    'twice-differentiable',
+    'hessian-lipschitz(M)',
+    'nonnegative@each',
+  ],
   instance: filter(
     record(
       {

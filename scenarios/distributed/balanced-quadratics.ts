@@ -11,7 +11,7 @@ import { BALANCED_TILTS } from '../formulas.js';
 export const balancedQuadratics = scenario({
   title: 'Isotropic quadratics whose mean has its minimizer at 0',
   formula: `f_i(x) = 2^log2Curvature_i*|x|^2/2 + <t_i, x>; ${BALANCED_TILTS}`,
-  satisfies: 'finite-sum minimizer smooth@each strongly-convex@each',
+  satisfies: ['finite-sum(n)', 'minimizer', 'smooth(L)@each', 'strongly-convex(mu)@each'],
   instance: record(
     {
       start: list('d', real(-5, 5)),
@@ -38,12 +38,7 @@ export const balancedQuadratics = scenario({
       objective: mean(components),
       components,
       componentProx: proxOfForms(components),
-      facts: {
-        'finite-sum': [workers.length],
-        minimizer: [],
-        'smooth@each': [Math.max(...curvatures)],
-        'strongly-convex@each': [Math.min(...curvatures)],
-      },
+      constants: { n: workers.length, L: Math.max(...curvatures), mu: Math.min(...curvatures) },
     };
   },
 });

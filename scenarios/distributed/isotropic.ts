@@ -5,7 +5,7 @@ import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functi
 export const isotropicQuadratic = scenario({
   title: 'Quadratic with one curvature, common to all workers',
   formula: 'f(x) = curvature/2*|x|^2',
-  satisfies: 'isotropic minimizer proximable',
+  satisfies: ['isotropic(h)', 'minimizer', 'proximable'],
   instance: record({ curvature: positive(0.05, 20), start: list('d', real(-10, 10)) }, { d: [1, 3] }),
 
   build({ curvature, start }) {
@@ -19,7 +19,7 @@ export const isotropicQuadratic = scenario({
         const shrink = A.add(A.of(1), A.mul(step, A.of(curvature)));
         for (let i = 0; i < x.length; i++) out[i] = A.div(x[i], shrink);
       },
-      facts: { isotropic: [curvature], minimizer: [], proximable: [] },
+      constants: { h: curvature },
     };
   },
 });

@@ -10,8 +10,17 @@ import { BALANCED_TILTS } from '../formulas.js';
 export const pulledQuadratics = scenario({
   title: 'Heterogeneous quadratics whose mean has its minimizer at 0',
   formula: `f_i(x) = sum_j spectrum_ij*x_j^2/2 + <rankOne_i, x>^2/2 + <t_i, x>; ${BALANCED_TILTS}`,
-  satisfies:
-    'finite-sum minimizer quadratic@each strongly-convex@each strongly-convex smooth@each smooth mean-squared-smooth similar-hessians',
+  satisfies: [
+    'finite-sum(n)',
+    'minimizer',
+    'quadratic@each',
+    'strongly-convex(mui)@each',
+    'strongly-convex(mu)',
+    'smooth(Li)@each',
+    'smooth(L)',
+    'mean-squared-smooth(Lt)',
+    'similar-hessians(delta)',
+  ],
   instance: record(
     {
       start: list('d', real(-10, 10)),
@@ -39,14 +48,7 @@ export const pulledQuadratics = scenario({
       minimum: 0,
       objective: mean(components),
       components,
-      facts: {
-        'finite-sum': [workers.length],
-        minimizer: [],
-        'quadratic@each': [],
-        ...convexity(matrices),
-        ...smoothness(matrices),
-        ...similarity(matrices),
-      },
+      constants: { n: workers.length, ...convexity(matrices), ...smoothness(matrices), ...similarity(matrices) },
     };
   },
 });

@@ -10,7 +10,7 @@ export const quadratics = scenario({
   title: 'Heterogeneous quadratics, one for each worker',
   formula: 'f_i(x) = sum_j spectrum_ij*(x_j - center_ij)^2/2 + <rankOne_i, x - center_i>^2/2',
   // A property with `@each` holds for every f_m, and one without it for their mean.
-  satisfies: 'finite-sum quadratic-form@each smooth@each smooth mean-squared-smooth',
+  satisfies: ['finite-sum(n)', 'quadratic-form@each', 'smooth(Li)@each', 'smooth(L)', 'mean-squared-smooth(Lt)'],
   instance: record(
     {
       start: list('d', real(-10, 10)),
@@ -35,11 +35,7 @@ export const quadratics = scenario({
       objective: mean(components),
       components,
       componentProx: proxOfForms(components),
-      facts: {
-        'finite-sum': [workers.length],
-        'quadratic-form@each': [],
-        ...smoothness(matrices),
-      },
+      constants: { n: workers.length, ...smoothness(matrices) },
     };
   },
 });

@@ -6,7 +6,7 @@ import { proxOfForms } from 'boundlab/internal';
 export const sameCurvature = scenario({
   title: 'Quadratics of one curvature around different centers',
   formula: 'f_i(x) = curvature/2*|x - centers_i|^2',
-  satisfies: 'finite-sum isotropic@each quadratic-form@each mean-squared-smooth',
+  satisfies: ['finite-sum(n)', 'isotropic(h)@each', 'quadratic-form@each', 'mean-squared-smooth(Lt)'],
   instance: record(
     {
       curvature: positive(0.05, 20),
@@ -26,12 +26,7 @@ export const sameCurvature = scenario({
       objective: mean(components),
       components,
       componentProx: proxOfForms(components),
-      facts: {
-        'finite-sum': [centers.length],
-        'isotropic@each': [curvature],
-        'quadratic-form@each': [],
-        'mean-squared-smooth': [curvature],
-      },
+      constants: { n: centers.length, h: curvature, Lt: curvature },
     };
   },
 });

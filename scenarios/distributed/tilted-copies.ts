@@ -23,7 +23,7 @@ import { BALANCED_TILTS } from '../formulas.js';
 export const tiltedCopies = scenario({
   title: 'One function with a different linear term for each worker',
   formula: `f_i(x) = curvature*sum_j phi(x_j) + <t_i, x>, phi(u) = u^2/2 (quadratic) or 1 - cos(u) (waves); ${BALANCED_TILTS}`,
-  satisfies: 'finite-sum minimizer smooth@each dissimilarity',
+  satisfies: ['finite-sum(n)', 'minimizer', 'smooth(L)@each', 'dissimilarity(zeta2)'],
   instance: record(
     {
       shape: choice('quadratic', 'waves'),
@@ -49,12 +49,7 @@ export const tiltedCopies = scenario({
       minimum: 0,
       objective: mean(components),
       components,
-      facts: {
-        'finite-sum': [slopes.length],
-        minimizer: [],
-        'smooth@each': [safelyAbove(curvature)],
-        dissimilarity: [safelyAbove(spread)],
-      },
+      constants: { n: slopes.length, L: safelyAbove(curvature), zeta2: safelyAbove(spread) },
     };
   },
 });

@@ -8,7 +8,7 @@ import { lopsidedSquare } from '../strongly-convex/lopsided-square.js';
 export const tiltedLopsidedSquares = scenario({
   title: 'Piecewise quadratic with opposite tilts for two workers',
   formula: 'f_i(x) = (max(x, 0)^2 + min(low, 1)*min(x, 0)^2)/2 +- tilt*x',
-  satisfies: 'finite-sum strongly-convex@each smooth@each dissimilarity minimizer',
+  satisfies: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'dissimilarity(zeta2)', 'minimizer'],
   experimentOnly: true,
   instance: record({ low: positive(0.05, 1), tilt: positive(0.1, 5), start: real(-5, 5) }),
 
@@ -17,13 +17,7 @@ export const tiltedLopsidedSquares = scenario({
     return {
       ...common,
       components: [tilt, -tilt].map((slope) => sum([common.objective!, linear([slope])])),
-      facts: {
-        'finite-sum': [2],
-        'strongly-convex@each': [Math.min(1, low)],
-        'smooth@each': [1],
-        dissimilarity: [safelyAbove(tilt * tilt)],
-        minimizer: [],
-      },
+      constants: { n: 2, mu: Math.min(1, low), L: 1, zeta2: safelyAbove(tilt * tilt) },
     };
   },
 });

@@ -10,7 +10,7 @@ import { WAVY_MU } from '../pl/wavy-square.js';
 export const tiltedWavySquares = scenario({
   title: 'A non-convex PL function with a different linear term for each worker',
   formula: `f_i(x) = weight*(x^2 + 3*sin(x)^2) + t_i*x; ${BALANCED_TILTS}`,
-  satisfies: 'finite-sum pl minimizer smooth@each dissimilarity',
+  satisfies: ['finite-sum(n)', 'pl(mu)', 'minimizer', 'smooth(L)@each', 'dissimilarity(zeta2)'],
   onlyFor: [['dissimilarity']],
   instance: record(
     { weight: positive(0.1, 10), start: real(-10, 10), linearTerms: list('n', real(-5, 5)) },
@@ -27,12 +27,11 @@ export const tiltedWavySquares = scenario({
       minimum: 0,
       objective: common,
       components: slopes.map((slope) => sum([common, linear(slope)])),
-      facts: {
-        'finite-sum': [slopes.length],
-        pl: [safelyBelow(WAVY_MU * weight)],
-        minimizer: [],
-        'smooth@each': [8 * weight],
-        dissimilarity: [safelyAbove(slopes.reduce((total, [t]) => total + t * t, 0) / slopes.length)],
+      constants: {
+        n: slopes.length,
+        mu: safelyBelow(WAVY_MU * weight),
+        L: 8 * weight,
+        zeta2: safelyAbove(slopes.reduce((total, [t]) => total + t * t, 0) / slopes.length),
       },
     };
   },

@@ -9,7 +9,7 @@ import { constant } from 'boundlab/internal';
 export const tugOfWar = scenario({
   title: 'Distance to a different point for each worker',
   formula: 'f_1(x) = n*|x|, f_{i+1}(x) = |x - points_i| - |points_i|, with n components',
-  satisfies: 'finite-sum convex@each lipschitz@each minimizer',
+  satisfies: ['finite-sum(n)', 'convex@each', 'lipschitz(G)@each', 'minimizer'],
   instance: record({ points: list('m', real(-5, 5)), start: real(-5, 5) }, { m: [1, 5] }),
 
   build({ points, start }) {
@@ -25,7 +25,7 @@ export const tugOfWar = scenario({
       minimum: 0,
       objective: mean(components),
       components,
-      facts: { 'finite-sum': [n], 'convex@each': [], 'lipschitz@each': [n], minimizer: [] },
+      constants: { n, G: n },
     };
   },
 });

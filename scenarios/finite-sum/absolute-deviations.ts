@@ -21,7 +21,15 @@ function longest(rows: readonly (readonly number[])[]): number {
 export const absoluteDeviations = scenario({
   title: 'Least absolute deviations',
   formula: 'f_i(x) = |<rows_i, x - minimizer>|',
-  satisfies: 'finite-sum interpolation convex@each lipschitz@each convex minimizer nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'interpolation',
+    'convex@each',
+    'lipschitz(G)@each',
+    'convex',
+    'minimizer',
+    'nonnegative@each',
+  ],
   instance: filter(
     record({ rows: ROWS, minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) }, SIZES),
     'a row that is not 0',
@@ -29,19 +37,7 @@ export const absoluteDeviations = scenario({
   ),
 
   build({ rows, minimizer, start }) {
-    const problem = planted(
-      pieces(rows),
-      { minimizer, start },
-      {
-        'finite-sum': [rows.length],
-        'nonnegative@each': [],
-        interpolation: [],
-        'convex@each': [],
-        'lipschitz@each': [longest(rows)],
-        convex: [],
-        minimizer: [],
-      },
-    );
+    const problem = planted(pieces(rows), { minimizer, start }, { n: rows.length, G: longest(rows) });
     return { ...problem, componentMinimum: (A) => A.of(0) };
   },
 });
@@ -53,8 +49,17 @@ export const absoluteDeviations = scenario({
 export const absoluteDeviationsOnBox = scenario({
   title: 'Least absolute deviations on a box',
   formula: 'f_i(x) = |<rows_i, x>| for -below <= x_j <= above',
-  satisfies:
-    'finite-sum convex@each lipschitz@each convex constrained box bounded-set feasible-radius nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'convex@each',
+    'lipschitz(G)@each',
+    'convex',
+    'constrained',
+    'box(Dinf)',
+    'bounded-set(diam)',
+    'feasible-radius(R)',
+    'nonnegative@each',
+  ],
   instance: filter(
     record({ rows: ROWS, below: positive(0.1, 10), above: positive(0.1, 10), start: list('d', real(-1, 1)) }, SIZES),
     'a row that is not 0',
@@ -72,17 +77,7 @@ export const absoluteDeviationsOnBox = scenario({
         start: start.map((s) => (s < 0 ? below * s : above * s)),
         proximal: boxSet(new Array<number>(dim).fill(-below), new Array<number>(dim).fill(above)),
       },
-      {
-        'finite-sum': [rows.length],
-        'nonnegative@each': [],
-        'convex@each': [],
-        'lipschitz@each': [longest(rows)],
-        convex: [],
-        constrained: [],
-        box: [side],
-        'bounded-set': [side * root],
-        'feasible-radius': [Math.max(below, above) * root],
-      },
+      { n: rows.length, G: longest(rows), Dinf: side, diam: side * root, R: Math.max(below, above) * root },
     );
   },
 });

@@ -26,8 +26,19 @@ const withNegatives = (rows: readonly (readonly number[])[]): number[][] =>
 export const shiftedQuadratics = scenario({
   title: 'Quadratics with a common Hessian and different minimizers',
   formula: 'f_{2i-1}(x), f_{2i}(x) = sum_j spectrum_j*x_j^2/2 ± <shifts_i, x>',
-  satisfies:
-    'finite-sum quadratic@each strongly-convex@each smooth@each quadratic strongly-convex smooth minimizer dissimilarity variance-at-minimizer component-minima',
+  satisfies: [
+    'finite-sum(n)',
+    'quadratic@each',
+    'strongly-convex(mu)@each',
+    'smooth(L)@each',
+    'quadratic',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'minimizer',
+    'dissimilarity(zeta2)',
+    'variance-at-minimizer(sigma2)',
+    'component-minima(S)',
+  ],
   instance: record(
     {
       spectrum: list('d', positive(0.05, 20)),
@@ -46,17 +57,12 @@ export const shiftedQuadratics = scenario({
       linearTerms.map(() => diagonalQuadratic(spectrum)),
       { minimizer: start.map(() => 0), start, linearTerms },
       {
-        'finite-sum': [linearTerms.length],
-        'quadratic@each': [],
-        'strongly-convex@each': [Math.min(...spectrum)],
-        'smooth@each': [Math.max(...spectrum)],
-        quadratic: [],
-        'strongly-convex': [Math.min(...spectrum)],
-        smooth: [Math.max(...spectrum)],
-        minimizer: [],
-        dissimilarity: [roundedUp(meanSquare(linearTerms))],
-        'variance-at-minimizer': [roundedUp(meanSquare(linearTerms))],
-        'component-minima': [roundedUp(depths.reduce((total, depth) => total + depth, 0) / depths.length)],
+        n: linearTerms.length,
+        mu: Math.min(...spectrum),
+        L: Math.max(...spectrum),
+        zeta2: roundedUp(meanSquare(linearTerms)),
+        sigma2: roundedUp(meanSquare(linearTerms)),
+        S: roundedUp(depths.reduce((total, depth) => total + depth, 0) / depths.length),
       },
     );
     return {
@@ -84,13 +90,12 @@ function regularizedLogistic(rows: readonly number[][], ridge: number, start: re
     }),
     { minimizer: start.map(() => 0), start, linearTerms: withNegatives(rows.map((row) => row.map((a) => a / 2))) },
     {
-      'finite-sum': [2 * rows.length],
-      'strongly-convex': [ridge],
-      smooth: [roundedUp(ridge + variance / 4)],
+      n: 2 * rows.length,
+      mu: ridge,
+      L: roundedUp(ridge + variance / 4),
       // The third derivative of the logistic loss is at most 1/(6 sqrt(3)) < 1/10.
-      'hessian-lipschitz': [rows.reduce((total, row) => total + pow(Math.hypot(...row), 3), 0) / (10 * rows.length)],
-      minimizer: [],
-      dissimilarity: [variance],
+      M: rows.reduce((total, row) => total + pow(Math.hypot(...row), 3), 0) / (10 * rows.length),
+      zeta2: variance,
     },
   );
 }
@@ -102,7 +107,14 @@ function regularizedLogistic(rows: readonly number[][], ridge: number, start: re
 export const ridgeLogistic = scenario({
   title: 'Regularized logistic regression on contradicting labels',
   formula: 'f_{2i-1}(x), f_{2i}(x) = log((1 + exp(±<rows_i, x>))/2) + ridge/2*|x|^2',
-  satisfies: 'finite-sum strongly-convex smooth hessian-lipschitz minimizer dissimilarity',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'hessian-lipschitz(M)',
+    'minimizer',
+    'dissimilarity(zeta2)',
+  ],
   instance: record({ ...LOGISTIC, start: list('d', real(-10, 10)) }, SIZES),
   build: ({ rows, ridge, start }) => regularizedLogistic(rows, ridge, start),
 });
@@ -111,8 +123,18 @@ export const ridgeLogistic = scenario({
 export const ridgeLogisticOnBox = scenario({
   title: 'Regularized logistic regression on a box',
   formula: 'f_{2i-1}(x), f_{2i}(x) = log((1 + exp(±<rows_i, x>))/2) + ridge/2*|x|^2 for |x_j| <= radius',
-  satisfies:
-    'finite-sum strongly-convex smooth hessian-lipschitz minimizer dissimilarity lipschitz@set constrained box bounded-set',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'hessian-lipschitz(M)',
+    'minimizer',
+    'dissimilarity(zeta2)',
+    'lipschitz(G)@set',
+    'constrained',
+    'box(Dinf)',
+    'bounded-set(diam)',
+  ],
   instance: record({ ...LOGISTIC, radius: positive(0.1, 10), start: list('d', real(-1, 1)) }, SIZES),
 
   build({ rows, ridge, radius, start }) {
@@ -128,12 +150,11 @@ export const ridgeLogisticOnBox = scenario({
         start.map(() => -radius),
         start.map(() => radius),
       ),
-      facts: {
-        ...problem.facts,
-        'lipschitz@set': [roundedUp(ridge * corner + Math.sqrt(meanSquare(rows)) / 2)],
-        constrained: [],
-        box: [2 * radius],
-        'bounded-set': [2 * corner],
+      constants: {
+        ...problem.constants,
+        G: roundedUp(ridge * corner + Math.sqrt(meanSquare(rows)) / 2),
+        Dinf: 2 * radius,
+        diam: 2 * corner,
       },
     };
   },

@@ -9,7 +9,15 @@ import { logCosh, meanSquare, planted, roundedUp } from 'boundlab/internal';
 export const contradictingLabels = scenario({
   title: 'Logistic regression on contradicting labels',
   formula: 'f_{2i-1}(x), f_{2i}(x) = log((1 + exp(±<rows_i, minimizer - x>))/2)',
-  satisfies: 'finite-sum convex@each smooth@each lipschitz@each convex minimizer variance-at-minimizer',
+  satisfies: [
+    'finite-sum(n)',
+    'convex@each',
+    'smooth(L)@each',
+    'lipschitz(G)@each',
+    'convex',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+  ],
   instance: filter(
     record(
       { rows: table('m', 'd', real(-2, 2)), minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) },
@@ -26,13 +34,10 @@ export const contradictingLabels = scenario({
       rows.flatMap((row) => [ridges(logCosh, [row]), ridges(logCosh, [row])]),
       { minimizer, start, linearTerms },
       {
-        'finite-sum': [2 * rows.length],
-        'convex@each': [],
-        'smooth@each': [roundedUp(longest * longest) / 4],
-        'lipschitz@each': [roundedUp(longest)],
-        convex: [],
-        minimizer: [],
-        'variance-at-minimizer': [roundedUp(meanSquare(linearTerms))],
+        n: 2 * rows.length,
+        L: roundedUp(longest * longest) / 4,
+        G: roundedUp(longest),
+        sigma2: roundedUp(meanSquare(linearTerms)),
       },
     );
   },

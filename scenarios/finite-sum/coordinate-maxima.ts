@@ -13,7 +13,7 @@ import { roundedUp } from 'boundlab/internal';
 export const coordinateMaxima = scenario({
   title: 'Maximum of many coordinates',
   formula: 'f_i(x) = max(0, max_j x_j - margin) if i = 1 else -push*sum_j x_j/sqrt(d)',
-  satisfies: 'finite-sum convex@each lipschitz@each',
+  satisfies: ['finite-sum(n)', 'convex@each', 'lipschitz(G)@each'],
   experimentOnly: true,
   instance: record({ d: integer(1, 64), margin: positive(1e-9, 1), push: positive(1e-3, 1) }),
 
@@ -29,7 +29,7 @@ export const coordinateMaxima = scenario({
       start,
       objective: mean(components),
       components,
-      facts: { 'finite-sum': [2], 'convex@each': [], 'lipschitz@each': [Math.max(1, roundedUp(push))] },
+      constants: { n: 2, G: Math.max(1, roundedUp(push)) },
     };
   },
 });

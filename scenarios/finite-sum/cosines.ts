@@ -21,19 +21,24 @@ const lengths = (rows: readonly number[][]): number[] => rows.map((row) => Math.
 export const cosines = scenario({
   title: 'Cosines with a common minimizer',
   formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
-  satisfies: 'finite-sum interpolation smooth@each lipschitz@each minimizer component-minima nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'interpolation',
+    'smooth(L)@each',
+    'lipschitz(G)@each',
+    'minimizer',
+    'component-minima(S)',
+    'nonnegative@each',
+  ],
   instance,
 
   build({ rows, ...shared }) {
     const longest = Math.max(...lengths(rows));
     const problem = planted(waves(rows), shared, {
-      'finite-sum': [rows.length],
-      'nonnegative@each': [],
-      interpolation: [],
-      'smooth@each': [roundedUp(longest * longest)],
-      'lipschitz@each': [roundedUp(longest)],
-      minimizer: [],
-      'component-minima': [0],
+      n: rows.length,
+      L: roundedUp(longest * longest),
+      G: roundedUp(longest),
+      S: 0,
     });
     return { ...problem, componentMinimum: (A) => A.of(0) };
   },
@@ -45,18 +50,13 @@ export const cosines = scenario({
 export const unevenCosines = scenario({
   title: 'Cosines that are smooth in the mean square',
   formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
-  satisfies: 'finite-sum mean-squared-smooth minimizer nonnegative@each',
+  satisfies: ['finite-sum(n)', 'mean-squared-smooth(Lt)', 'minimizer', 'nonnegative@each'],
   instance,
 
   build({ rows, ...shared }) {
     const squares = lengths(rows).map((length) => pow(length, 4));
     const mean = squares.reduce((sum, square) => sum + square, 0) / rows.length;
-    return planted(waves(rows), shared, {
-      'finite-sum': [rows.length],
-      'nonnegative@each': [],
-      'mean-squared-smooth': [roundedUp(Math.sqrt(mean))],
-      minimizer: [],
-    });
+    return planted(waves(rows), shared, { n: rows.length, Lt: roundedUp(Math.sqrt(mean)) });
   },
 });
 
@@ -64,17 +64,15 @@ export const unevenCosines = scenario({
 export const meanSmoothCosines = scenario({
   title: 'Cosines that are smooth on average',
   formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
-  satisfies: 'finite-sum mean-smooth minimizer nonnegative@each',
+  satisfies: ['finite-sum(n)', 'mean-smooth(L)', 'minimizer', 'nonnegative@each'],
   onlyFor: [['mean-smooth']],
   instance,
 
   build({ rows, ...shared }) {
     const mean = rows.flat().reduce((sum, entry) => sum + entry * entry, 0) / rows.length;
     return planted(waves(rows), shared, {
-      'finite-sum': [rows.length],
-      'nonnegative@each': [],
-      'mean-smooth': [roundedUp(mean * (1 + rows.flat().length * Number.EPSILON))],
-      minimizer: [],
+      n: rows.length,
+      L: roundedUp(mean * (1 + rows.flat().length * Number.EPSILON)),
     });
   },
 });

@@ -1,7 +1,7 @@
 /** Sums of diagonal quadratics that have a common minimizer. */
 
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, filter, list, type Problem, real, record, table } from 'boundlab/functions';
+import { diagonalQuadratic, filter, list, real, record, type ScenarioProblem, table } from 'boundlab/functions';
 import { planted, roundedDown, roundedUp } from 'boundlab/internal';
 
 interface Shared {
@@ -15,23 +15,15 @@ const instance = record(
   { n: [1, 5], d: [1, 3] },
 );
 
-function build({ curvatures, minimizer, start }: Shared): Problem {
+function build({ curvatures, minimizer, start }: Shared): ScenarioProblem {
   const problem = planted(
     curvatures.map((spectrum) => diagonalQuadratic(spectrum)),
     { minimizer, start },
     {
-      'finite-sum': [curvatures.length],
-      'nonnegative@each': [],
-      interpolation: [],
-      'convex@each': [],
-      'smooth@each': [Math.max(...curvatures.flat())],
-      convex: [],
-      minimizer: [],
-      'quadratic@each': [],
-      'component-minima': [0],
-      'mean-strongly-convex': [
-        roundedDown(curvatures.reduce((sum, spectrum) => sum + Math.min(...spectrum), 0) / curvatures.length),
-      ],
+      n: curvatures.length,
+      Li: Math.max(...curvatures.flat()),
+      S: 0,
+      muMean: roundedDown(curvatures.reduce((sum, spectrum) => sum + Math.min(...spectrum), 0) / curvatures.length),
     },
   );
   return { ...problem, componentMinimum: (A) => A.of(0) };
@@ -41,8 +33,18 @@ function build({ curvatures, minimizer, start }: Shared): Problem {
 export const interpolatingQuadratics = scenario({
   title: 'Quadratics with a common minimizer',
   formula: 'f_i(x) = sum_j curvatures_ij*(x_j - minimizer_j)^2/2',
-  satisfies:
-    'finite-sum interpolation quadratic@each convex@each smooth@each convex minimizer component-minima mean-strongly-convex nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'interpolation',
+    'quadratic@each',
+    'convex@each',
+    'smooth(Li)@each',
+    'convex',
+    'minimizer',
+    'component-minima(S)',
+    'mean-strongly-convex(muMean)',
+    'nonnegative@each',
+  ],
   instance: filter(instance, 'some curvature above 0', ({ curvatures }) => Math.max(...curvatures.flat()) > 1e-3),
   build,
 });
@@ -57,8 +59,20 @@ const meanCurvatures = ({ curvatures }: Shared): number[] =>
 export const coveringQuadratics = scenario({
   title: 'Quadratics with a common minimizer that cover all directions',
   formula: 'f_i(x) = sum_j curvatures_ij*(x_j - minimizer_j)^2/2',
-  satisfies:
-    'finite-sum interpolation quadratic@each convex@each smooth@each convex strongly-convex smooth minimizer component-minima mean-strongly-convex nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'interpolation',
+    'quadratic@each',
+    'convex@each',
+    'smooth(Li)@each',
+    'convex',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'minimizer',
+    'component-minima(S)',
+    'mean-strongly-convex(muMean)',
+    'nonnegative@each',
+  ],
   instance: filter(
     instance,
     'some curvature above 0 in every direction',
@@ -70,11 +84,7 @@ export const coveringQuadratics = scenario({
     const mean = meanCurvatures(shared);
     return {
       ...problem,
-      facts: {
-        ...problem.facts,
-        'strongly-convex': [roundedDown(Math.min(...mean))],
-        smooth: [roundedUp(Math.max(...mean))],
-      },
+      constants: { ...problem.constants, mu: roundedDown(Math.min(...mean)), L: roundedUp(Math.max(...mean)) },
     };
   },
 });

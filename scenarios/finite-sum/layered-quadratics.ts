@@ -11,7 +11,7 @@ import { meanSquare, planted, roundedUp, steepestIn } from 'boundlab/internal';
 export const layeredQuadratics = scenario({
   title: 'Two quadratics with different minimizers, on layers of one weight',
   formula: 'f_1(x), f_2(x) = sum_j spectrum_j*x_j^2/2 ± <shift, x>',
-  satisfies: 'finite-sum minimizer dissimilarity norm-smooth dual-ratio',
+  satisfies: ['finite-sum(n)', 'minimizer', 'dissimilarity(zeta2)', 'norm-smooth(C)', 'dual-ratio(rho)'],
   instance: record(
     { spectrum: list('d', positive(0.05, 5)), shift: list('d', integer(-3, 3)), start: list('d', real(-5, 5)) },
     { d: [1, 3] },
@@ -23,11 +23,10 @@ export const layeredQuadratics = scenario({
       linearTerms.map(() => diagonalQuadratic(spectrum)),
       { minimizer: start.map(() => 0), start, linearTerms },
       {
-        'finite-sum': [2],
-        minimizer: [],
-        dissimilarity: [roundedUp(meanSquare(linearTerms))],
-        'norm-smooth': [roundedUp(spectrum.reduce((sum, h) => sum + h, 0))],
-        'dual-ratio': [roundedUp(Math.sqrt(start.length))],
+        n: 2,
+        zeta2: roundedUp(meanSquare(linearTerms)),
+        C: roundedUp(spectrum.reduce((sum, h) => sum + h, 0)),
+        rho: roundedUp(Math.sqrt(start.length)),
       },
     );
     return { ...problem, matrices: start.map(() => [1, 1] as const), steepest: steepestIn('entries', 1) };

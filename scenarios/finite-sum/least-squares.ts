@@ -25,22 +25,22 @@ function longest(rows: readonly (readonly number[])[]): number {
 export const interpolatingLeastSquares = scenario({
   title: 'Least squares with an exact solution',
   formula: 'f_i(x) = <rows_i, x - minimizer>^2/2',
-  satisfies: 'finite-sum interpolation convex@each smooth@each convex minimizer nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'interpolation',
+    'convex@each',
+    'smooth(L)@each',
+    'convex',
+    'minimizer',
+    'nonnegative@each',
+  ],
   instance: filter(record(DATA, { m: [1, 5], d: [1, 3] }), 'a row that is not 0', ({ rows }) => longest(rows) > 1e-6),
 
   build({ rows, minimizer, start }) {
     return planted(
       rows.map((row) => ridges(square, [row])),
       { minimizer, start },
-      {
-        'finite-sum': [rows.length],
-        'nonnegative@each': [],
-        interpolation: [],
-        'convex@each': [],
-        'smooth@each': [roundedUp(longest(rows))],
-        convex: [],
-        minimizer: [],
-      },
+      { n: rows.length, L: roundedUp(longest(rows)) },
     );
   },
 });
@@ -52,7 +52,14 @@ export const interpolatingLeastSquares = scenario({
 export const tiltedRidgeRegression = scenario({
   title: 'Ridge regression with residuals',
   formula: 'f_{2i-1}(x), f_{2i}(x) = <rows_i, u>^2/2 ± residuals_i*<rows_i, u> + ridge/2*|u|^2, u = x - minimizer',
-  satisfies: 'finite-sum strongly-convex@each smooth@each strongly-convex minimizer variance-at-minimizer',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mu)@each',
+    'smooth(L)@each',
+    'strongly-convex(mu)',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+  ],
   instance: record({ ...DATA, residuals: list('m', real(-1, 1)), ridge: positive(0.05, 2) }, { m: [1, 3], d: [1, 3] }),
 
   build({ rows, residuals, ridge, minimizer, start }) {
@@ -68,12 +75,10 @@ export const tiltedRidgeRegression = scenario({
       }),
       { minimizer, start, linearTerms },
       {
-        'finite-sum': [2 * rows.length],
-        'strongly-convex@each': [ridge],
-        'smooth@each': [roundedUp(longest(rows) + ridge)],
-        'strongly-convex': [ridge],
-        minimizer: [],
-        'variance-at-minimizer': [roundedUp(meanSquare(linearTerms))],
+        n: 2 * rows.length,
+        mu: ridge,
+        L: roundedUp(longest(rows) + ridge),
+        sigma2: roundedUp(meanSquare(linearTerms)),
       },
     );
   },

@@ -11,7 +11,15 @@ import { REFLECTION } from '../formulas.js';
 export const mirroredQuadratics = scenario({
   title: 'Two quadratics that are mirror images of each other',
   formula: `f_1(x), f_2(x) = mu*y_1^2/2 + L*y_2^2/2 ± linearTerm*x_2, ${REFLECTION}, normal = (cos(angle), ±sin(angle))`,
-  satisfies: 'finite-sum strongly-convex@each smooth@each strongly-convex smooth minimizer variance-at-minimizer',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mu)@each',
+    'smooth(L)@each',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+  ],
   instance: record(
     {
       mu: positive(0.05, 1),
@@ -35,15 +43,7 @@ export const mirroredQuadratics = scenario({
           [0, -linearTerm],
         ],
       },
-      {
-        'finite-sum': [2],
-        'strongly-convex@each': [mu],
-        'smooth@each': [L],
-        'strongly-convex': [mu],
-        smooth: [L],
-        minimizer: [],
-        'variance-at-minimizer': [roundedUp(linearTerm * linearTerm)],
-      },
+      { n: 2, mu, L, sigma2: roundedUp(linearTerm * linearTerm) },
     );
   },
 });

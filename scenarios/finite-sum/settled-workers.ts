@@ -9,8 +9,16 @@ import { tiltedSum } from 'boundlab/internal';
 export const settledWorkers = scenario({
   title: 'Two parabolas pulled apart, started next to the optimum',
   formula: 'f_1(x) = steep*x^2/2 + 3*x, f_2(x) = flat*x^2/2 - 3*x',
-  satisfies:
-    'finite-sum strongly-convex@each smooth@each strongly-convex smooth minimizer variance-at-minimizer component-minima',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mui)@each',
+    'smooth(Li)@each',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+    'component-minima(S)',
+  ],
   instance: record({ steep: positive(1, 10), flat: positive(0.01, 0.5), start: real(-0.01, 0.01) }),
   build: ({ steep, flat, start }) =>
     tiltedSum({ curvatures: [[steep], [flat]], linearTerms: [[3], [0]], minimizer: [0], start: [start] }),

@@ -5,8 +5,16 @@ import { integer, list, positive, real, record, table } from 'boundlab/functions
 import { tiltedSum } from 'boundlab/internal';
 import { CYCLIC_TILTS } from '../formulas.js';
 
-const FACTS =
-  'finite-sum strongly-convex@each smooth@each strongly-convex smooth minimizer variance-at-minimizer component-minima';
+const SHARED = [
+  'finite-sum(n)',
+  'strongly-convex(mui)@each',
+  'smooth(Li)@each',
+  'strongly-convex(mu)',
+  'smooth(L)',
+  'minimizer',
+  'variance-at-minimizer(sigma2)',
+  'component-minima(S)',
+] as const;
 const SIZES = { n: [2, 5], d: [1, 3] } as const;
 const fields = {
   curvatures: table('n', 'd', positive(0.1, 10)),
@@ -22,7 +30,7 @@ const fields = {
 export const tiltedQuadratics = scenario({
   title: 'Strongly convex quadratics with different minimizers',
   formula: `f_i(x) = sum_j curvatures_ij*u_j^2/2 + <t_i, u>, ${CYCLIC_TILTS}`,
-  satisfies: FACTS,
+  satisfies: SHARED,
   instance: record(fields, SIZES),
   build: tiltedSum,
 });
@@ -34,11 +42,8 @@ export const tiltedQuadratics = scenario({
 export const rememberedQuadratics = scenario({
   title: 'Strongly convex quadratics with different minimizers, and an initial gradient table',
   formula: `f_i(x) = sum_j curvatures_ij*u_j^2/2 + <t_i, u>, ${CYCLIC_TILTS}`,
-  satisfies: `${FACTS} stored-points`,
+  satisfies: [...SHARED, 'stored-points'],
   instance: record({ ...fields, stored: table('n', 'd', real(-4, 4)) }, SIZES),
 
-  build({ stored, ...sum }) {
-    const problem = tiltedSum(sum);
-    return { ...problem, stored, facts: { ...problem.facts, 'stored-points': [] } };
-  },
+  build: ({ stored, ...sum }) => ({ ...tiltedSum(sum), stored }),
 });

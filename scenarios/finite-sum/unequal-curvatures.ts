@@ -10,8 +10,18 @@ import { CYCLIC_TILTS } from '../formulas.js';
 export const unequalCurvatures = scenario({
   title: 'Quadratics of known, unequal curvatures',
   formula: `f_i(x) = h*multiples_i*sum_j fractions_ij*u_j^2/2 + <t_i, u>, ${CYCLIC_TILTS}`,
-  satisfies:
-    'finite-sum strongly-convex@each smooth@each strongly-convex smooth minimizer variance-at-minimizer component-minima known-curvatures curvature-sampled-variance',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mui)@each',
+    'smooth(Li)@each',
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+    'component-minima(S)',
+    'known-curvatures(Lknown)',
+    'curvature-sampled-variance(weightedVariance)',
+  ],
   instance: record(
     {
       h: positive(0.1, 10),
@@ -35,11 +45,7 @@ export const unequalCurvatures = scenario({
     return {
       ...problem,
       samplingWeight: (_A, i) => multiples[i],
-      facts: {
-        ...problem.facts,
-        'known-curvatures': [roundedUp(h * mean)],
-        'curvature-sampled-variance': [roundedUp(weighted)],
-      },
+      constants: { ...problem.constants, Lknown: roundedUp(h * mean), weightedVariance: roundedUp(weighted) },
     };
   },
 });

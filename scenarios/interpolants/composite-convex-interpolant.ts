@@ -22,11 +22,11 @@ const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, s
 export const compositeConvexInterpolant = scenario({
   title: 'Interpolant of a smooth convex and a convex function',
   formula: `f(x) = <linearTerm, x> + ${envelope('L')}, ${KINK_TERM}`,
-  satisfies: 'convex smooth composite',
+  satisfies: ['convex', 'smooth(L)', 'composite'],
   instance: wide(shape),
 
   build({ L, anchors, heights, ...nonsmoothPart }) {
     const f = parabolicHull(nonsmoothPart.start.length, [0, L], anchors, heights);
-    return { ...withKink(f, nonsmoothPart), facts: { convex: [], smooth: [L], composite: [] } };
+    return { ...withKink(f, nonsmoothPart), constants: { L } };
   },
 });

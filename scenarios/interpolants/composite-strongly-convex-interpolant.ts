@@ -30,11 +30,11 @@ const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, s
 export const compositeStronglyConvexInterpolant = scenario({
   title: 'Interpolant of a smooth strongly convex and a convex function',
   formula: `f(x) = <linearTerm, x> + mu/2*|x|^2 + ${envelope('(L - mu)')}, ${KINK_TERM}`,
-  satisfies: 'strongly-convex smooth composite',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'composite'],
   instance: wide(shape),
 
   build({ mu, L, anchors, heights, ...nonsmoothPart }) {
     const f = parabolicHull(nonsmoothPart.start.length, [mu, L], anchors, heights);
-    return { ...withKink(f, nonsmoothPart), facts: { 'strongly-convex': [mu], smooth: [L], composite: [] } };
+    return { ...withKink(f, nonsmoothPart), constants: { mu, L } };
   },
 });

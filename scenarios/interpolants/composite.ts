@@ -4,13 +4,13 @@
  */
 
 import { InstanceError } from 'boundlab';
-import { type Facts, linear, type Objective, type Problem, safelyAbove, sum } from 'boundlab/functions';
+import { type Constants, linear, type Objective, type ScenarioProblem, safelyAbove, sum } from 'boundlab/functions';
 import { lengthOf, maxOfAffineProximal, polytope } from 'boundlab/internal';
 import { addScaled, dot } from 'boundlab/math';
 import { floats } from './sums.js';
 
 type Rows = readonly (readonly number[])[];
-type Planted = Omit<Problem, 'facts'>;
+type Planted = ScenarioProblem;
 
 /** Returns f(x) + <linearTerm, x>, whose gradient at 0 is `linearTerm`. */
 function tilted(f: Objective, linearTerm: readonly number[]): Objective {
@@ -62,11 +62,11 @@ export function onPolytope(f: Objective, { linearTerm, vertices, start }: Polyto
   return { dim: f.dim, start, minimizer: origin, minimum: 0, objective, proximal: polytope(corners) };
 }
 
-/** Returns the properties of the feasible set of {@link onPolytope}. Its diameter is attained at two corners. */
-export function polytopeFacts({ vertices, start }: PolytopeData): Facts {
+/** Returns the constants of the feasible set of {@link onPolytope}. Its diameter is attained at two corners. */
+export function polytopeConstants({ vertices, start }: PolytopeData): Constants {
   const corners = [start.map(() => 0), start, ...vertices];
   const farthest = corners.map((a) => Math.max(...corners.map((b) => lengthOf(addScaled(a, -1, b)))));
-  return { constrained: [], 'bounded-set': [safelyAbove(Math.max(...farthest))] };
+  return { diam: safelyAbove(Math.max(...farthest)) };
 }
 
 interface PolytopeData {

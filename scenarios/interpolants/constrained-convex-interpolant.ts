@@ -10,7 +10,7 @@ import { scenario } from 'boundlab';
 import { list, maxOfAffine, real, record, table } from 'boundlab/functions';
 import { generatedAs, lengthOf } from 'boundlab/internal';
 import { POLYTOPE } from '../formulas.js';
-import { onPolytope, polytopeFacts } from './composite.js';
+import { onPolytope, polytopeConstants } from './composite.js';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';
 
 const shape = ({ slopes, offsets, points }: Fields, vertices: typeof points, start: Fields['vector'], sizes: Lengths) =>
@@ -23,7 +23,7 @@ const shape = ({ slopes, offsets, points }: Fields, vertices: typeof points, sta
 export const constrainedConvexInterpolant = scenario({
   title: 'Convex interpolant on a polytope',
   formula: `f(x) = <linearTerm, x> + max(0, max_i (<slopes_i, x> - offsets_i)) ${POLYTOPE}`,
-  satisfies: 'convex lipschitz constrained bounded-set',
+  satisfies: ['convex', 'lipschitz(G)', 'constrained', 'bounded-set(diam)'],
   instance: generatedAs(
     shape(generated, table('n', 'd', real(0, 5)), list('d', real(0, 5)), FEW),
     shape(accepted, accepted.points, accepted.vector, MANY),
@@ -35,7 +35,7 @@ export const constrainedConvexInterpolant = scenario({
     const steepest = Math.max(...[...slopes, flat].map((a) => lengthOf(a.map((x, j) => x + linearTerm[j]))));
     return {
       ...onPolytope(maxOfAffine([...slopes, flat], [...offsets, 0]), polytopeData),
-      facts: { convex: [], lipschitz: [steepest || 1], ...polytopeFacts(polytopeData) },
+      constants: { G: steepest || 1, ...polytopeConstants(polytopeData) },
     };
   },
 });

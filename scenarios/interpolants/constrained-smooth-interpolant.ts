@@ -10,7 +10,7 @@ import { scenario } from 'boundlab';
 import { list, real, record, table } from 'boundlab/functions';
 import { generatedAs, parabolicHull } from 'boundlab/internal';
 import { envelope, POLYTOPE } from '../formulas.js';
-import { onPolytope, polytopeFacts } from './composite.js';
+import { onPolytope, polytopeConstants } from './composite.js';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';
 
 const shape = (
@@ -24,7 +24,7 @@ const shape = (
 export const constrainedSmoothInterpolant = scenario({
   title: 'Smooth convex interpolant on a polytope',
   formula: `f(x) = <linearTerm, x> + ${envelope('L')} ${POLYTOPE}`,
-  satisfies: 'convex smooth constrained bounded-set',
+  satisfies: ['convex', 'smooth(L)', 'constrained', 'bounded-set(diam)'],
   // Instances are generated in the positive orthant, where linearTerm.v >= 0 holds at every vertex.
   instance: generatedAs(
     shape(generated, table('m', 'd', real(0, 5)), list('d', real(0, 5)), FEW),
@@ -33,6 +33,6 @@ export const constrainedSmoothInterpolant = scenario({
 
   build({ L, anchors, heights, ...polytopeData }) {
     const f = parabolicHull(polytopeData.start.length, [0, L], anchors, heights);
-    return { ...onPolytope(f, polytopeData), facts: { convex: [], smooth: [L], ...polytopeFacts(polytopeData) } };
+    return { ...onPolytope(f, polytopeData), constants: { L, ...polytopeConstants(polytopeData) } };
   },
 });

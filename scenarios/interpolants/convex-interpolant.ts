@@ -13,7 +13,7 @@ const shape = ({ slopes, offsets, vector }: Fields, sizes: Lengths) =>
 export const convexInterpolant = scenario({
   title: 'Convex interpolant',
   formula: 'f(x) = max(0, <slopes_i, x> - offsets_i)',
-  satisfies: 'convex lipschitz proximable minimizer',
+  satisfies: ['convex', 'lipschitz(G)', 'proximable', 'minimizer'],
   // Random instances are small, but the large ones that performance estimation constructs are accepted too.
   instance: wide(shape),
 
@@ -29,7 +29,7 @@ export const convexInterpolant = scenario({
       minimum: 0,
       objective: maxOfAffine(rows, b),
       proximalPoint: prox,
-      facts: { convex: [], lipschitz: [Math.max(...rows.map(lengthOf)) || 1], proximable: [], minimizer: [] },
+      constants: { G: Math.max(...rows.map(lengthOf)) || 1 },
     };
   },
 });

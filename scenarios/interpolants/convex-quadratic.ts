@@ -21,7 +21,7 @@ const shape = ({ constant, vector }: Fields, maxCurvature: number, { d }: Length
 export const convexQuadratic = scenario({
   title: 'Quadratic with curvatures between 0 and L',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
-  satisfies: 'convex smooth minimizer quadratic',
+  satisfies: ['convex', 'smooth(L)', 'minimizer', 'quadratic'],
   instance: generatedAs(shape(generated, 10, FEW), shape(accepted, MAX_MAGNITUDE, MANY)),
 
   build({ L, spectrum, start }) {
@@ -32,7 +32,7 @@ export const convexQuadratic = scenario({
       minimum: 0,
       objective: diagonalQuadratic(spectrum),
       hessian: (A, v, out) => spectrum.forEach((lambda, i) => (out[i] = A.mul(A.of(lambda), v[i]))),
-      facts: { convex: [], smooth: [L], minimizer: [], quadratic: [] },
+      constants: { L },
     };
   },
 });

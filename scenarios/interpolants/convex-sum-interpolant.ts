@@ -32,7 +32,7 @@ const shape = (fields: Fields, sizes: Lengths) =>
 export const convexSumInterpolant = scenario({
   title: 'Mean of smooth convex interpolants',
   formula: `f_i(x) = <t_i, x> + ${envelope('L')} with the data of component i; ${BALANCED_TILTS}`,
-  satisfies: 'finite-sum convex@each smooth@each convex variance-at-minimizer minimizer',
+  satisfies: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'convex', 'variance-at-minimizer(sigma2)', 'minimizer'],
   instance: wide(shape),
 
   build({ L, components, linearTerms, start }) {
@@ -41,14 +41,7 @@ export const convexSumInterpolant = scenario({
       planted(
         hulls(start.length, [0, L], components),
         { minimizer: start.map(() => 0), start, linearTerms: all },
-        {
-          'finite-sum': [components.length],
-          'convex@each': [],
-          convex: [],
-          'variance-at-minimizer': [safelyAbove(meanSquare(all))],
-          'smooth@each': [L],
-          minimizer: [],
-        },
+        { n: components.length, sigma2: safelyAbove(meanSquare(all)), L },
       ),
     );
   },

@@ -28,20 +28,14 @@ const shape = (fields: Fields, sizes: Lengths) =>
 export const interpolatingStronglyConvexSumInterpolant = scenario({
   title: 'Mean of smooth strongly convex interpolants with a common minimizer',
   formula: `f_i(x) = mu/2*|x|^2 + ${envelope('(L - mu)')} with the data of component i`,
-  satisfies: 'finite-sum interpolation strongly-convex@each smooth@each minimizer',
+  satisfies: ['finite-sum(n)', 'interpolation', 'strongly-convex(mu)@each', 'smooth(L)@each', 'minimizer'],
   instance: wide(shape),
 
   build({ mu, L, components, start }) {
     return planted(
       hulls(start.length, [mu, L], components),
       { minimizer: start.map(() => 0), start },
-      {
-        'finite-sum': [components.length],
-        interpolation: [],
-        'strongly-convex@each': [mu],
-        'smooth@each': [L],
-        minimizer: [],
-      },
+      { n: components.length, mu, L },
     );
   },
 });

@@ -23,21 +23,14 @@ const shape = (fields: Fields, sizes: Lengths) =>
 export const interpolatingSumInterpolant = scenario({
   title: 'Mean of smooth convex interpolants with a common minimizer',
   formula: `f_i(x) = ${envelope('L')} with the data of component i`,
-  satisfies: 'finite-sum interpolation convex@each smooth@each convex minimizer',
+  satisfies: ['finite-sum(n)', 'interpolation', 'convex@each', 'smooth(L)@each', 'convex', 'minimizer'],
   instance: wide(shape),
 
   build({ L, components, start }) {
     return planted(
       hulls(start.length, [0, L], components),
       { minimizer: start.map(() => 0), start },
-      {
-        'finite-sum': [components.length],
-        interpolation: [],
-        'convex@each': [],
-        'smooth@each': [L],
-        convex: [],
-        minimizer: [],
-      },
+      { n: components.length, L },
     );
   },
 });

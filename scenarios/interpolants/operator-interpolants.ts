@@ -4,7 +4,14 @@
  */
 
 import { scenario } from 'boundlab';
-import { type Facts, type Field, type Operator, type Problem, record, type Scalar } from 'boundlab/functions';
+import {
+  type Constants,
+  type Field,
+  type Operator,
+  record,
+  type Scalar,
+  type ScenarioProblem,
+} from 'boundlab/functions';
 import { nonexpansiveInterpolant } from 'boundlab/internal';
 import { type Fields, type Lengths, wide } from './wide.js';
 
@@ -24,7 +31,7 @@ const scaled = ({ constant, points, vector }: Fields, sizes: Lengths) =>
 export const nonexpansiveMapInterpolant = scenario({
   title: 'Nonexpansive interpolant',
   formula: `T(x) = ${INTERPOLANT}`,
-  satisfies: 'nonexpansive@T fixed-point',
+  satisfies: ['nonexpansive@T', 'fixed-point'],
   instance: wide(maps),
 
   build({ points, images, start }) {
@@ -33,7 +40,6 @@ export const nonexpansiveMapInterpolant = scenario({
       start,
       minimizer: start.map(() => 0),
       operators: { T: nonexpansiveInterpolant(start.length, points, images) },
-      facts: { 'nonexpansive@T': [], 'fixed-point': [] },
     };
   },
 });
@@ -42,7 +48,7 @@ export const nonexpansiveMapInterpolant = scenario({
 export const lipschitzInterpolant = scenario({
   title: 'Lipschitz interpolant',
   formula: `A(x) = constant*N(x), N(x) = ${INTERPOLANT}`,
-  satisfies: 'lipschitz-operator@A zero',
+  satisfies: ['lipschitz-operator(L)@A', 'zero'],
   instance: wide(scaled),
 
   build({ constant: L, points, images, start }) {
@@ -51,7 +57,7 @@ export const lipschitzInterpolant = scenario({
       const factor = A.of(L);
       return (_xi, image) => A.mul(factor, image);
     };
-    return planted(start, N, scaleImage, { 'lipschitz-operator@A': [L], zero: [] });
+    return planted(start, N, scaleImage, { L });
   },
 });
 
@@ -59,7 +65,7 @@ export const lipschitzInterpolant = scenario({
 export const cocoerciveInterpolant = scenario({
   title: 'Cocoercive interpolant',
   formula: `A(x) = (x - N(x))/(2*constant), N(x) = ${INTERPOLANT}`,
-  satisfies: 'cocoercive@A zero',
+  satisfies: ['cocoercive(beta)@A', 'zero'],
   instance: wide(scaled),
 
   build({ constant: beta, points, images, start }) {
@@ -68,7 +74,7 @@ export const cocoerciveInterpolant = scenario({
       const scale = A.mul(A.of(2), A.of(beta));
       return (xi, image) => A.div(A.sub(xi, image), scale);
     };
-    return planted(start, N, scaleResidual, { 'cocoercive@A': [beta], zero: [] });
+    return planted(start, N, scaleResidual, { beta });
   },
 });
 
@@ -82,8 +88,8 @@ function planted(
   start: readonly number[],
   { apply }: ReturnType<typeof nonexpansiveInterpolant>,
   change: CoordinateMap,
-  facts: Facts,
-): Problem {
+  constants: Constants,
+): ScenarioProblem {
   const A: Operator = {
     apply(field, x, out) {
       const changed = change(field);
@@ -91,5 +97,5 @@ function planted(
       for (let i = 0; i < x.length; i++) out[i] = changed(x[i], out[i]);
     },
   };
-  return { dim: start.length, start, minimizer: start.map(() => 0), operators: { A }, facts };
+  return { dim: start.length, start, minimizer: start.map(() => 0), operators: { A }, constants };
 }

@@ -23,7 +23,7 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
 export const smoothConvexInterpolant = scenario({
   title: 'Smooth convex interpolant',
   formula: 'f(x) = convex envelope of min(L/2*|x|^2, L/2*|x - anchors_i|^2 + heights_i)',
-  satisfies: 'convex smooth minimizer',
+  satisfies: ['convex', 'smooth(L)', 'minimizer'],
   instance: wide(shape),
 
   build({ L, anchors, heights, start }) {
@@ -33,7 +33,7 @@ export const smoothConvexInterpolant = scenario({
       minimizer: start.map(() => 0),
       minimum: 0,
       objective: parabolicHull(start.length, [0, L], anchors, heights),
-      facts: { convex: [], smooth: [L], minimizer: [] },
+      constants: { L },
     };
   },
 });

@@ -27,7 +27,7 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
 export const smoothStronglyConvexInterpolant = scenario({
   title: 'Smooth strongly convex interpolant',
   formula: 'f(x) = mu/2*|x|^2 + convex envelope of min((L - mu)/2*|x|^2, (L - mu)/2*|x - anchors_i|^2 + heights_i)',
-  satisfies: 'strongly-convex smooth minimizer',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   instance: wide(shape),
 
   build({ mu, L, anchors, heights, start }) {
@@ -37,7 +37,7 @@ export const smoothStronglyConvexInterpolant = scenario({
       minimizer: start.map(() => 0),
       minimum: 0,
       objective: parabolicHull(start.length, [mu, L], anchors, heights),
-      facts: { 'strongly-convex': [mu], smooth: [L], minimizer: [] },
+      constants: { mu, L },
     };
   },
 });

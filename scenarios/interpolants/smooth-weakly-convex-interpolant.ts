@@ -28,7 +28,7 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
 export const smoothWeaklyConvexInterpolant = scenario({
   title: 'Smooth interpolant, convex or not',
   formula: `f(x) = -rho/2*|x|^2 + ${envelope('(L + rho)', 'b_j')}, b_j = heights_j + rho*(L + rho)/(2*L)*|anchors_j|^2`,
-  satisfies: 'smooth weakly-convex minimizer',
+  satisfies: ['smooth(L)', 'weakly-convex(rho)', 'minimizer'],
   instance: wide(shape),
 
   build({ rho, L, anchors, heights, start }) {
@@ -42,7 +42,7 @@ export const smoothWeaklyConvexInterpolant = scenario({
       minimizer: start.map(() => 0),
       minimum: 0,
       objective: parabolicHull(start.length, [-rho, L], anchors, lifted),
-      facts: { smooth: [L], 'weakly-convex': [rho], minimizer: [] },
+      constants: { L, rho },
     };
   },
 });

@@ -20,7 +20,7 @@ const shape = ({ constant, slopes, offsets, vector }: Fields, sizes: Lengths) =>
 export const stronglyConvexInterpolant = scenario({
   title: 'Strongly convex interpolant',
   formula: 'f(x) = mu/2*|x|^2 + max(0, max_i (<slopes_i, x> - offsets_i))',
-  satisfies: 'strongly-convex minimizer',
+  satisfies: ['strongly-convex(mu)', 'minimizer'],
   instance: wide(shape),
 
   build({ mu, slopes, offsets, start }) {
@@ -31,7 +31,7 @@ export const stronglyConvexInterpolant = scenario({
       minimizer: flat,
       minimum: 0,
       objective: sum([diagonalQuadratic(start.map(() => mu)), maxOfAffine([...slopes, flat], [...offsets, 0])]),
-      facts: { 'strongly-convex': [mu], minimizer: [] },
+      constants: { mu },
     };
   },
 });

@@ -24,7 +24,7 @@ const shape = ({ constant, vector }: Fields, spectrum: typeof vector, { d }: Len
 export const stronglyConvexQuadratic = scenario({
   title: 'Quadratic with curvatures between mu and L',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
-  satisfies: 'strongly-convex smooth minimizer quadratic',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'quadratic'],
   instance: generatedAs(
     shape(generated, list('d', positive(0.1, 10)), FEW),
     shape(accepted, list('d', accepted.constant), MANY),
@@ -38,7 +38,7 @@ export const stronglyConvexQuadratic = scenario({
       minimum: 0,
       objective: diagonalQuadratic(spectrum),
       hessian: (A, v, out) => spectrum.forEach((lambda, i) => (out[i] = A.mul(A.of(lambda), v[i]))),
-      facts: { 'strongly-convex': [mu], smooth: [L], minimizer: [], quadratic: [] },
+      constants: { mu, L },
     };
   },
 });

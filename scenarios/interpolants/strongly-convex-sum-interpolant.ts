@@ -33,7 +33,13 @@ const shape = (fields: Fields, sizes: Lengths) =>
 export const stronglyConvexSumInterpolant = scenario({
   title: 'Mean of smooth strongly convex interpolants',
   formula: `f_i(x) = <t_i, x> + mu/2*|x|^2 + ${envelope('(L - mu)')} with the data of component i; ${BALANCED_TILTS}`,
-  satisfies: 'finite-sum strongly-convex@each smooth@each variance-at-minimizer minimizer',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mu)@each',
+    'smooth(L)@each',
+    'variance-at-minimizer(sigma2)',
+    'minimizer',
+  ],
   instance: wide(shape),
 
   build({ mu, L, components, linearTerms, start }) {
@@ -42,13 +48,7 @@ export const stronglyConvexSumInterpolant = scenario({
       planted(
         hulls(start.length, [mu, L], components),
         { minimizer: start.map(() => 0), start, linearTerms: all },
-        {
-          'finite-sum': [components.length],
-          'strongly-convex@each': [mu],
-          'smooth@each': [L],
-          'variance-at-minimizer': [safelyAbove(meanSquare(all))],
-          minimizer: [],
-        },
+        { n: components.length, mu, L, sigma2: safelyAbove(meanSquare(all)) },
       ),
     );
   },

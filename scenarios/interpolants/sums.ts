@@ -4,7 +4,7 @@
  */
 
 import { InstanceError } from 'boundlab';
-import { list, type Objective, type Problem, record } from 'boundlab/functions';
+import { list, type Objective, record, type ScenarioProblem } from 'boundlab/functions';
 import { parabolicHull } from 'boundlab/internal';
 import type { Fields, Lengths } from './wide.js';
 
@@ -43,6 +43,6 @@ export function floats({ dim, float64 }: Objective): Objective {
  * Restricts a problem to float64. Its linear terms cancel only up to rounding, so its minimizer is wrong in higher
  * precision.
  */
-export function inFloats({ objective, components, ...problem }: Problem): Problem {
+export function inFloats({ objective, components, ...problem }: ScenarioProblem): ScenarioProblem {
   return { ...problem, objective: objective && floats(objective), components: components?.map(floats) };
 }

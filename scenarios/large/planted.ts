@@ -5,14 +5,14 @@
 
 import { scenario } from 'boundlab';
 import {
+  type Constants,
   diagonalQuadratic,
-  type Facts,
   type Link,
   logistic,
   type Objective,
-  type Problem,
   record,
   ridges,
+  type ScenarioProblem,
   sum,
 } from 'boundlab/functions';
 import { plainKernels, stream } from 'boundlab/internal';
@@ -52,7 +52,7 @@ function classification(n: number, d: number): Table {
 }
 
 /** f_i(x) = link(<a_i, x> - b_i) + ridge/2 |x|^2 */
-function linearModel(link: Link, { rows, offsets }: Table, facts: Facts, ridge = 0) {
+function linearModel(link: Link, { rows, offsets }: Table, constants: Constants, ridge = 0) {
   const n = rows.length;
   const dim = rows[0].length;
   const penalty = diagonalQuadratic(new Array<number>(dim).fill(ridge));
@@ -61,7 +61,7 @@ function linearModel(link: Link, { rows, offsets }: Table, facts: Facts, ridge =
     dim,
     objective: penalized(ridges(link, rows, offsets, new Array<number>(n).fill(1 / n))),
     components: rows.map((row, i) => penalized(ridges(link, [row], [offsets[i]]))),
-    facts: { ...facts, 'finite-sum': [n] },
+    constants: { ...constants, n },
   };
 }
 
@@ -69,15 +69,11 @@ function linearModel(link: Link, { rows, offsets }: Table, facts: Facts, ridge =
 export const plantedClassification = scenario({
   title: 'Logistic regression, noisy labels',
   formula: 'f_i(x) = log(1 + exp(-<a_i, x>)), with random unit vectors a_i',
-  satisfies: 'finite-sum convex@each smooth@each lipschitz@each',
+  satisfies: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   experimentOnly: true,
   instance: record({ n: examples, d: dimension }),
   build: ({ n, d }) => ({
-    ...linearModel(logistic, classification(n, d), {
-      'convex@each': [],
-      'smooth@each': [UNIT / 4],
-      'lipschitz@each': [UNIT],
-    }),
+    ...linearModel(logistic, classification(n, d), { L: UNIT / 4, G: UNIT }),
     start: new Array<number>(d).fill(0),
   }),
 });
@@ -91,10 +87,10 @@ function regularized(
   curvature: (t: number) => number,
   table: Table,
   { ridge, start }: { ridge: number; start: number },
-  facts: Facts,
-): Problem {
+  constants: Constants,
+): ScenarioProblem {
   const { rows, offsets } = table;
-  const model = linearModel(link, table, { ...facts, 'strongly-convex@each': [ridge], minimizer: [] }, ridge);
+  const model = linearModel(link, table, { ...constants, mu: ridge }, ridge);
   const { dim } = model;
   const direction = (x: number[], gradient: number[]): number[] => {
     const hessian = Array.from({ length: dim }, (_, j) => new Float64Array(dim).fill(ridge, j, j + 1));
@@ -127,14 +123,20 @@ function regularized(
 export const plantedRidgeLogistic = scenario({
   title: 'Ridge-regularized logistic regression, noisy labels',
   formula: 'f_i(x) = log(1 + exp(-<a_i, x>)) + ridge/2*|x|^2, with random unit vectors a_i',
-  satisfies: 'finite-sum strongly-convex@each smooth@each twice-differentiable hessian-lipschitz minimizer',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mu)@each',
+    'smooth(L)@each',
+    'twice-differentiable',
+    'hessian-lipschitz(M)',
+    'minimizer',
+  ],
   experimentOnly: true,
   instance: record({ n: examples, d: dimension, ridge, start: magnitude }),
   build: (given) =>
     regularized(logistic, (t) => 0.25 / Math.cosh(t / 2) ** 2, classification(given.n, given.d), given, {
-      'smooth@each': [UNIT * (0.25 + given.ridge)],
-      'twice-differentiable': [],
+      L: UNIT * (0.25 + given.ridge),
       // The third derivative of the logistic loss is at most 1/(6 sqrt 3).
-      'hessian-lipschitz': [UNIT / (6 * Math.sqrt(3))],
+      M: UNIT / (6 * Math.sqrt(3)),
     }),
 });

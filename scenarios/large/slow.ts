@@ -6,7 +6,7 @@
  */
 
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, type Facts, integer, record, safelyBelow, separable } from 'boundlab/functions';
+import { type Constants, diagonalQuadratic, integer, record, safelyBelow, separable } from 'boundlab/functions';
 import { generatedAs, piecewiseQuadratic, WHOLE_SPACE } from 'boundlab/internal';
 import { quadratic } from '../strongly-convex/quadratic.js';
 import { factor, fraction, initialPoint, magnitude, spread } from './sizes.js';
@@ -20,16 +20,16 @@ const count = generatedAs(integer(1, 4), integer(1, 100_000));
 const COMMON = { scale: factor, D: magnitude, d: count, startRatio: factor };
 const COMMON_SCALING = { scale: 'magnitude', D: 'distance', d: 'dimension', startRatio: [-2, 2] } as const;
 
-const curvatureFacts = ({ scale, kappa }: { scale: number; kappa: number }, suffix = ''): Facts => ({
-  [`strongly-convex${suffix}`]: [safelyBelow(scale / kappa)],
-  [`smooth${suffix}`]: [scale],
+const curvatureBounds = ({ scale, kappa }: { scale: number; kappa: number }): Constants => ({
+  mu: safelyBelow(scale / kappa),
+  L: scale,
 });
 
 /** Quadratic with two curvatures: `f(x) = scale*(first*x_1^2 + others*sum_{i>1} x_i^2)/2`, each curvature at least 1/kappa. */
 export const twoCurvatures = scenario({
   title: 'Quadratic with two curvatures',
   formula: 'f(x) = scale*(first*x_1^2 + others*sum_{i>1} x_i^2)/2, each curvature at least 1/kappa',
-  satisfies: quadratic.satisfies.join(' '),
+  satisfies: quadratic.satisfies,
   experimentOnly: true,
   instance: record({
     ...COMMON,
@@ -44,7 +44,7 @@ export const twoCurvatures = scenario({
     const start = initialPoint(instance);
     const spectrum = start.map((_, i) => scale * Math.max(i === 0 ? first : others, 1 / kappa));
     const problem = quadratic.build({ spectrum, start });
-    return { ...problem, facts: { ...problem.facts, ...curvatureFacts(instance) } };
+    return { ...problem, constants: { ...problem.constants, ...curvatureBounds(instance) } };
   },
 });
 
@@ -55,7 +55,7 @@ export const twoCurvatures = scenario({
 export const fourCurvatures = scenario({
   title: 'Piecewise quadratic with four curvatures',
   formula: 'f(x) = scale*sum_i phi(x_i), with the curvatures left, near, middle, far and the knots 0, a*D, b*D',
-  satisfies: 'convex minimizer coordinates constrained proximable strongly-convex smooth',
+  satisfies: ['convex', 'minimizer', 'coordinates(d)', 'constrained', 'proximable', 'strongly-convex(mu)', 'smooth(L)'],
   experimentOnly: true,
   instance: record({
     ...COMMON,
@@ -95,14 +95,7 @@ export const fourCurvatures = scenario({
       proximalPoint(A, x, step, out) {
         for (let i = 0; i < d; i++) out[i] = link.prox(A, x[i], A.mul(step, A.of(scale)));
       },
-      facts: {
-        ...curvatureFacts(instance),
-        convex: [],
-        constrained: [],
-        proximable: [],
-        minimizer: [],
-        coordinates: [d],
-      },
+      constants: { ...curvatureBounds(instance), d },
     };
   },
 });
@@ -115,7 +108,7 @@ export const twoKindsOfComponents = scenario({
   title: 'Sum of two kinds of quadratics with a common minimizer',
   formula:
     'f_i(x) = scale*(c_i*x_1^2 + commonCurvature*x_2^2)/2, with c_i = firstCurvature for the first firstFraction*n components, else others',
-  satisfies: 'finite-sum strongly-convex@each smooth@each interpolation minimizer',
+  satisfies: ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'interpolation', 'minimizer'],
   experimentOnly: true,
   instance: record({
     scale: factor,
@@ -158,7 +151,7 @@ export const twoKindsOfComponents = scenario({
         float64: diagonalQuadratic([(size * firstCurvature + (n - size) * others) / n, commonCurvature]).float64,
       },
       components: Array.from({ length: n }, (_, i) => (i < size ? first : second)),
-      facts: { ...curvatureFacts(instance, '@each'), 'finite-sum': [n], interpolation: [], minimizer: [] },
+      constants: { ...curvatureBounds(instance), n },
     };
   },
 });

@@ -28,7 +28,7 @@ const smallestSquaredSingularValue = (rows: readonly number[][]): number =>
 export const interpolatingRegression = scenario({
   title: 'Underdetermined least squares, distances measured to the nearest interpolant',
   formula: 'f(x) = |rows*(x - center/4)|^2/32',
-  satisfies: 'convex smooth pl minimizer nearest-minimizer quadratic',
+  satisfies: ['convex', 'smooth(L)', 'pl(mu)', 'minimizer', 'nearest-minimizer', 'quadratic'],
   instance: filter(
     record(
       {
@@ -52,14 +52,7 @@ export const interpolatingRegression = scenario({
       minimum: 0,
       objective: shifted(sumOfSquares(X, 1), minimizer),
       hessian: sumOfSquaresHessian(X, 1),
-      facts: {
-        convex: [],
-        smooth: [safelyAbove(largestCurvature(X))],
-        pl: [smallestSquaredSingularValue(X)],
-        minimizer: [],
-        'nearest-minimizer': [],
-        quadratic: [],
-      },
+      constants: { L: safelyAbove(largestCurvature(X)), mu: smallestSquaredSingularValue(X) },
     };
   },
 });

@@ -9,7 +9,7 @@ import { generatedAs, lengthOf } from 'boundlab/internal';
 export const linearLosses = scenario({
   title: 'Linear losses',
   formula: 'f_i(x) = <examples_i, x>',
-  satisfies: 'finite-sum convex@each smooth@each lipschitz@each',
+  satisfies: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'],
   instance: filter(
     record(
       { examples: table('n', 'd', real(-2, 2)), L: positive(0.1, 10), start: list('d', real(-4, 4)) },
@@ -26,11 +26,10 @@ export const linearLosses = scenario({
       start,
       objective: mean(components),
       components,
-      facts: {
-        'finite-sum': [examples.length],
-        'convex@each': [],
-        'smooth@each': [L],
-        'lipschitz@each': [Math.max(...examples.map((z) => (z.length === 1 ? Math.abs(z[0]) : lengthOf(z))))],
+      constants: {
+        n: examples.length,
+        L,
+        G: Math.max(...examples.map((z) => (z.length === 1 ? Math.abs(z[0]) : lengthOf(z)))),
       },
     };
   },
@@ -43,7 +42,7 @@ export const linearLosses = scenario({
 export const axisLosses = scenario({
   title: 'Linear losses along the axes',
   formula: 'f_i(x) = x_i if i <= d else -x_{i-d}',
-  satisfies: linearLosses.satisfies.join(' '),
+  satisfies: linearLosses.satisfies,
   experimentOnly: true,
   instance: record({ d: generatedAs(integer(1, 4), integer(1, 128)) }),
 

@@ -22,7 +22,7 @@ import { HUBER } from '../formulas.js';
 export const shiftedHuberLosses = scenario({
   title: 'Shifted Huber losses',
   formula: `f_i(x) = L*sum_j huber(x_j - examples_ij, kink), ${HUBER}`,
-  satisfies: 'finite-sum convex@each smooth@each lipschitz@each nonnegative@each',
+  satisfies: ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'nonnegative@each'],
   onlyFor: [['nonnegative']],
   instance: record(
     {
@@ -42,13 +42,7 @@ export const shiftedHuberLosses = scenario({
       start,
       objective: mean(components),
       components,
-      facts: {
-        'finite-sum': [examples.length],
-        'convex@each': [],
-        'smooth@each': [L],
-        'lipschitz@each': [safelyAbove(L * kink * Math.sqrt(start.length))],
-        'nonnegative@each': [],
-      },
+      constants: { n: examples.length, L, G: safelyAbove(L * kink * Math.sqrt(start.length)) },
     };
   },
 });

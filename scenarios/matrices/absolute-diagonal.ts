@@ -10,7 +10,7 @@ import { pow } from 'boundlab/math';
 export const absoluteDiagonal = scenario({
   title: 'Absolute deviations of a diagonal',
   formula: 'f(X) = sum_i |<rows_i, diag(X)>|',
-  satisfies: 'convex lipschitz minimizer',
+  satisfies: ['convex', 'lipschitz(G)', 'minimizer'],
   instance: filter(
     record({ rows: table('n', 'm', real(-2, 2)), start: list('m', real(-4, 4)) }, { n: [1, 4], m: [1, 3] }),
     'a row that is not 0',
@@ -28,7 +28,7 @@ export const absoluteDiagonal = scenario({
       minimum: 0,
       objective: ridges(absolute(), rows.map(diagonal)),
       matrices: [[m, m]],
-      facts: { convex: [], lipschitz: [roundedUp(longestSum(rows))], minimizer: [] },
+      constants: { G: roundedUp(longestSum(rows)) },
     };
   },
 });

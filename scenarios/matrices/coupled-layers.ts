@@ -9,7 +9,7 @@ import { steepestIn } from 'boundlab/internal';
 export const coupledLayers = scenario({
   title: 'Quadratic in several layers, coupled by a rank-one term',
   formula: 'f(x) = sum_i curvatures_i*|x_i|^2/2 + (sum_i <coupling_i, x_i>)^2/2, with the layers x_i',
-  satisfies: 'smooth strongly-convex quadratic minimizer curvature dual-ratio',
+  satisfies: ['smooth(L)', 'strongly-convex(mu)', 'quadratic', 'minimizer', 'curvature(C)', 'dual-ratio(rho)'],
   instance: record(
     {
       curvatures: list('p', positive(0.05, 5)),
@@ -43,13 +43,11 @@ export const coupledLayers = scenario({
           for (let j = 0; j < width; j++) out[at + j] = layer[j];
         }
       },
-      facts: {
-        smooth: [safelyAbove(Math.max(...curvatures) + t.reduce((sum, ti) => sum + ti * ti, 0))],
-        'strongly-convex': [Math.min(...curvatures) * (1 - 1e-14)],
-        quadratic: [],
-        minimizer: [],
-        curvature: [safelyAbove(total + together)],
-        'dual-ratio': [safelyAbove(Math.sqrt(curvatures.length))],
+      constants: {
+        L: safelyAbove(Math.max(...curvatures) + t.reduce((sum, ti) => sum + ti * ti, 0)),
+        mu: Math.min(...curvatures) * (1 - 1e-14),
+        C: safelyAbove(total + together),
+        rho: safelyAbove(Math.sqrt(curvatures.length)),
       },
     };
   },

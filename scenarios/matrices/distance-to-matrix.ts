@@ -9,7 +9,15 @@ import { largestDual, largestSquare, NORMS, steepestIn } from 'boundlab/internal
 export const distanceToMatrix = scenario({
   title: 'Squared distance to a matrix',
   formula: 'f(X) = |X - target|_F^2/2',
-  satisfies: 'smooth strongly-convex quadratic minimizer curvature dual-ratio sublevel-radius',
+  satisfies: [
+    'smooth(L)',
+    'strongly-convex(mu)',
+    'quadratic',
+    'minimizer',
+    'curvature(C)',
+    'dual-ratio(rho)',
+    'sublevel-radius(R)',
+  ],
   instance: record({ norm: choice(...NORMS), target: table('m', 'n', real(-4, 4)) }, { m: [1, 4], n: [1, 4] }),
 
   build({ norm, target }) {
@@ -27,14 +35,12 @@ export const distanceToMatrix = scenario({
       ),
       matrices: [[m, n]],
       steepest: steepestIn(norm, m),
-      facts: {
-        smooth: [1],
-        'strongly-convex': [1],
-        quadratic: [],
-        minimizer: [],
-        curvature: [largestSquare(norm, m, n)],
-        'dual-ratio': [largestDual(norm, m, n)],
-        'sublevel-radius': [safelyAbove(Math.hypot(...center))],
+      constants: {
+        L: 1,
+        mu: 1,
+        C: largestSquare(norm, m, n),
+        rho: largestDual(norm, m, n),
+        R: safelyAbove(Math.hypot(...center)),
       },
     };
   },

@@ -5,10 +5,10 @@ import {
   choice,
   huberLink,
   type Link,
-  type Problem,
   positive,
   real,
   record,
+  type ScenarioProblem,
   safelyAbove,
   separable,
   shifted,
@@ -22,7 +22,7 @@ import { WAVY_MU } from '../pl/wavy-square.js';
  * f(X) = sum_ij phi(X_ij - A_ij) on m x n matrices in row-major order, from X = 0, with |phi''| <= L. Its smoothness
  * constant in a matrix norm is L times the largest squared Frobenius norm in that norm's unit ball.
  */
-function distanceBy(link: Link, L: number, norm: Norm, target: readonly (readonly number[])[]): Problem {
+function distanceBy(link: Link, L: number, norm: Norm, target: readonly (readonly number[])[]): ScenarioProblem {
   const center = target.flat();
   const m = target.length;
   const n = target[0].length;
@@ -35,12 +35,7 @@ function distanceBy(link: Link, L: number, norm: Norm, target: readonly (readonl
     objective: shifted(separable(link, ones), center),
     matrices: [[m, n]],
     steepest: steepestIn(norm, m),
-    facts: {
-      smooth: [L],
-      minimizer: [],
-      curvature: [L * largestSquare(norm, m, n)],
-      'dual-ratio': [largestDual(norm, m, n)],
-    },
+    constants: { L, C: L * largestSquare(norm, m, n), rho: largestDual(norm, m, n) },
   };
 }
 
@@ -51,12 +46,12 @@ function distanceBy(link: Link, L: number, norm: Norm, target: readonly (readonl
 export const wavyDistance = scenario({
   title: 'Distance to a matrix, with waves',
   formula: 'f(X) = sum_ij (U_ij^2 + 3*sin(U_ij)^2), U = X - target',
-  satisfies: 'smooth pl minimizer curvature dual-ratio',
+  satisfies: ['smooth(L)', 'pl(mu)', 'minimizer', 'curvature(C)', 'dual-ratio(rho)'],
   instance: record({ norm: choice(...NORMS), target: table('m', 'n', real(-8, 8)) }, { m: [1, 3], n: [1, 3] }),
 
   build({ norm, target }) {
     const problem = distanceBy(wavySquare, 8, norm, target);
-    return { ...problem, facts: { ...problem.facts, pl: [WAVY_MU] } };
+    return { ...problem, constants: { ...problem.constants, mu: WAVY_MU } };
   },
 });
 
@@ -64,7 +59,7 @@ export const wavyDistance = scenario({
 export const huberDistance = scenario({
   title: 'Huber distance to a matrix',
   formula: `f(X) = sum_ij huber(X_ij - target_ij, kink), ${HUBER}`,
-  satisfies: 'convex smooth minimizer curvature dual-ratio sublevel-radius',
+  satisfies: ['convex', 'smooth(L)', 'minimizer', 'curvature(C)', 'dual-ratio(rho)', 'sublevel-radius(R)'],
   instance: record(
     { norm: choice(...NORMS), kink: positive(0.1, 5), target: table('m', 'n', real(-4, 4)) },
     { m: [1, 3], n: [1, 3] },
@@ -78,6 +73,6 @@ export const huberDistance = scenario({
       .flat()
       .reduce((sum, a) => sum + Math.min(Math.abs(a), kink) * (Math.abs(a) - Math.min(Math.abs(a), kink) / 2), 0);
     const radius = level <= kink ** 2 / 2 ? Math.sqrt(2 * level) : level / kink + kink / 2;
-    return { ...problem, facts: { ...problem.facts, convex: [], 'sublevel-radius': [safelyAbove(radius)] } };
+    return { ...problem, constants: { ...problem.constants, R: safelyAbove(radius) } };
   },
 });

@@ -10,7 +10,7 @@ import { linearNetwork as piece, plainKernels } from 'boundlab/internal';
 export const linearNetwork = scenario({
   title: 'Linear network of two layers',
   formula: 'f(V, W) = mean_i |W*V*inputs_i - targets_i|^2/2 + ridge/2*(|V|_F^2 + |W|_F^2), from V = inner, W = outer',
-  satisfies: 'bounded-below sublevel-smooth',
+  satisfies: ['bounded-below', 'sublevel-smooth(L)'],
   instance: record(
     {
       inputs: table('n', 'd', real(-1, 1)),
@@ -39,7 +39,7 @@ export const linearNetwork = scenario({
       minimum: 0,
       objective,
       matrices: shapes,
-      facts: { 'bounded-below': [], 'sublevel-smooth': [L * (1 + 1e-9)] },
+      constants: { L: L * (1 + 1e-9) },
     };
   },
 });

@@ -9,7 +9,7 @@ import { dualNorm, largestDual, NORMS, steepestIn } from 'boundlab/internal';
 export const matrixCosines = scenario({
   title: 'Sum of cosines of a matrix',
   formula: 'f(X) = sum_i weights_i*(1 - cos(<waves_i, X - target>))',
-  satisfies: 'minimizer norm-smooth dual-ratio',
+  satisfies: ['minimizer', 'norm-smooth(C)', 'dual-ratio(rho)'],
   instance: record(
     {
       norm: choice(...NORMS),
@@ -34,10 +34,9 @@ export const matrixCosines = scenario({
       objective: shifted(ridges(cosine, rows, offsets, weights), center),
       matrices: [[m, n]],
       steepest: steepestIn(norm, m),
-      facts: {
-        minimizer: [],
-        'norm-smooth': [rows.reduce((sum, row, i) => sum + weights[i] * dualNorm(norm, m, row) ** 2, 0)],
-        'dual-ratio': [largestDual(norm, m, n)],
+      constants: {
+        C: rows.reduce((sum, row, i) => sum + weights[i] * dualNorm(norm, m, row) ** 2, 0),
+        rho: largestDual(norm, m, n),
       },
     };
   },

@@ -11,7 +11,7 @@ import { pow, realEigenvalues } from 'boundlab/math';
 export const matrixRegression = scenario({
   title: 'Regression with several outputs',
   formula: 'f(X) = mean_i |(X - solution)*inputs_i|^2/2',
-  satisfies: 'convex smooth quadratic minimizer curvature dual-ratio',
+  satisfies: ['convex', 'smooth(L)', 'quadratic', 'minimizer', 'curvature(C)', 'dual-ratio(rho)'],
   instance: record(
     { norm: choice(...NORMS), inputs: table('n', 'd', real(-2, 2)), solution: table('m', 'd', real(-4, 4)) },
     { n: [1, 5], d: [1, 3], m: [1, 4] },
@@ -30,18 +30,13 @@ export const matrixRegression = scenario({
       objective: shifted(linearNetwork(network), center),
       matrices: [[m, d]],
       steepest: steepestIn(norm, m),
-      facts: {
-        convex: [],
-        smooth: [
-          largestCurvature(
-            inputs,
-            inputs.map(() => 1 / inputs.length),
-          ),
-        ],
-        quadratic: [],
-        minimizer: [],
-        curvature: [steepestCurvature(norm, inputs, m)],
-        'dual-ratio': [largestDual(norm, m, d)],
+      constants: {
+        L: largestCurvature(
+          inputs,
+          inputs.map(() => 1 / inputs.length),
+        ),
+        C: steepestCurvature(norm, inputs, m),
+        rho: largestDual(norm, m, d),
       },
     };
   },

@@ -9,7 +9,7 @@ import { largestDual, NORMS, saturating, steepestIn } from 'boundlab/internal';
 export const saturatingDistance = scenario({
   title: 'Distance to a matrix, saturating',
   formula: 'f(X) = sum_ij U_ij^2/(1 + U_ij^2), U = X - target',
-  satisfies: 'minimizer norm-smooth dual-ratio',
+  satisfies: ['minimizer', 'norm-smooth(C)', 'dual-ratio(rho)'],
   instance: record({ norm: choice(...NORMS), target: table('m', 'n', real(-4, 4)) }, { m: [1, 4], n: [1, 4] }),
 
   build({ norm, target }) {
@@ -26,7 +26,7 @@ export const saturatingDistance = scenario({
       objective: shifted(separable(saturating, weights), center),
       matrices: [[m, n]],
       steepest: steepestIn(norm, m),
-      facts: { minimizer: [], 'norm-smooth': [2 * ratio ** 2], 'dual-ratio': [ratio] },
+      constants: { C: 2 * ratio ** 2, rho: ratio },
     };
   },
 });

@@ -10,7 +10,7 @@ export const complete = network({
   title: 'Complete graph',
   // This marks the trivial network, which is combined with every objective.
   idle: true,
-  satisfies: 'doubly-stochastic mixing',
+  satisfies: ['doubly-stochastic', 'mixing(rho)'],
   instance: record({ nodes: matrixOrder(2, 9), self: proportion(0.05, 0.95) }),
 
   build: ({ nodes, self }) => mixingMatrix(nodes, () => (1 - self) / (nodes - 1)),

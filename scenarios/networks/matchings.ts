@@ -9,7 +9,7 @@ import { matrixOrder, proportion, withRandomMatchings } from 'boundlab/internal'
  */
 export const matchings = network({
   title: 'Random matchings',
-  satisfies: 'expected-mixing',
+  satisfies: ['expected-mixing(p)'],
   instance: record({
     graph: choice('ring', 'complete'),
     nodes: matrixOrder(2, 9),

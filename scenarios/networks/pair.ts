@@ -5,7 +5,7 @@ import { proportion } from 'boundlab/internal';
 /** Two nodes with the given `weight` between them. The second eigenvalue is `1 - 2*weight`. */
 export const pair = network({
   title: 'Pair of nodes',
-  satisfies: 'doubly-stochastic mixing',
+  satisfies: ['doubly-stochastic', 'mixing(rho)'],
   instance: record({ weight: proportion(0.01, 0.99) }),
 
   build: ({ weight }) => mixingMatrix(2, () => weight),

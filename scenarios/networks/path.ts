@@ -8,7 +8,7 @@ import { matrixOrder, metropolis, proportion } from 'boundlab/internal';
  */
 export const path = network({
   title: 'Path',
-  satisfies: 'doubly-stochastic mixing',
+  satisfies: ['doubly-stochastic', 'mixing(rho)'],
   instance: record({ nodes: matrixOrder(3, 9), laziness: proportion(0, 0.9) }),
 
   build: ({ nodes, laziness }) =>

@@ -8,7 +8,7 @@ import { metropolis, proportion } from 'boundlab/internal';
  */
 export const randomGraph = network({
   title: 'Random connected graph',
-  satisfies: 'doubly-stochastic mixing',
+  satisfies: ['doubly-stochastic', 'mixing(rho)'],
   instance: record(
     {
       parents: list('edges', real(0, 1)),

@@ -8,7 +8,7 @@ import { matrixOrder, proportion } from 'boundlab/internal';
  */
 export const ring = network({
   title: 'Ring',
-  satisfies: 'doubly-stochastic mixing',
+  satisfies: ['doubly-stochastic', 'mixing(rho)'],
   instance: record({ nodes: matrixOrder(3, 9), self: proportion(0.05, 0.95) }),
 
   build: ({ nodes, self }) => mixingMatrix(nodes, (i, j) => (j - i === 1 || j - i === nodes - 1 ? (1 - self) / 2 : 0)),

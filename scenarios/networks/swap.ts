@@ -4,7 +4,7 @@ import { record } from 'boundlab/functions';
 /** Two nodes with `W = [[0, 1], [1, 0]]`. The eigenvalue -1 prevents consensus. */
 export const swap = network({
   title: 'Two nodes that swap',
-  satisfies: 'doubly-stochastic',
+  satisfies: ['doubly-stochastic'],
   instance: record({}),
 
   build: () => ({
@@ -13,7 +13,6 @@ export const swap = network({
       [0, 1],
       [1, 0],
     ],
-    facts: { 'doubly-stochastic': [] },
-    constants: { n: 2, lambda2: -1, lambdaMin: -1 },
+    extraConstants: { n: 2, lambda2: -1, lambdaMin: -1 },
   }),
 });

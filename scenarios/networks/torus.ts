@@ -8,7 +8,7 @@ import { count, metropolis, proportion } from 'boundlab/internal';
  */
 export const torus = network({
   title: 'Torus grid',
-  satisfies: 'doubly-stochastic mixing',
+  satisfies: ['doubly-stochastic', 'mixing(rho)'],
   instance: record({ rows: count(2, 4, 32), columns: count(2, 4, 32), laziness: proportion(0, 0.9) }),
 
   build({ rows, columns, laziness }) {

@@ -1,6 +1,6 @@
 import { noise } from 'boundlab';
 import { positive, record } from 'boundlab/functions';
-import { dot, unbiasedFacts } from 'boundlab/internal';
+import { dot, varianceBounds } from 'boundlab/internal';
 
 /**
  * Gaussian noise of the variance `sigma2` in the direction of the gradient. There is no noise at a stationary point, so the
@@ -8,13 +8,13 @@ import { dot, unbiasedFacts } from 'boundlab/internal';
  */
 export const alongGradient = noise({
   title: 'Gaussian noise along the gradient',
-  satisfies: 'unbiased bounded-variance bounded-second-moment',
+  satisfies: ['unbiased', 'bounded-variance(sigma2)', 'bounded-second-moment(G)'],
   instance: record({ sigma2: positive(1e-3, 100) }),
 
   build({ sigma2 }, problem) {
     const deviation = Math.sqrt(sigma2) * (1 - 2 * Number.EPSILON);
     return {
-      facts: unbiasedFacts(problem!, sigma2),
+      constants: varianceBounds(problem!, sigma2),
       dependent(A, g, stream) {
         const length = A.sqrt(dot(A, g, g));
         const size = A.of(deviation * stream.normal());

@@ -2,8 +2,7 @@
  * Computes the constant Ginf, a bound on the maximum norm of the stochastic gradients, which theorems on Adam and
  * AdaGrad use.
  */
-import type { Problem } from 'boundlab/functions';
-import { lipschitzOf, roundedUp } from 'boundlab/internal';
+import { lipschitzOf, type ProblemWithFacts, roundedUp } from 'boundlab/internal';
 
 /**
  * Bounds every coordinate of the gradient plus noise. If the problem gives no `largestPartial`, its Lipschitz constant
@@ -11,8 +10,8 @@ import { lipschitzOf, roundedUp } from 'boundlab/internal';
  *
  * @param noiseBound - An almost sure bound on each coordinate of the noise.
  */
-export function coordinateBound(problem: Problem, noiseBound: number): Record<string, number> {
-  const partial = problem.constants?.largestPartial ?? lipschitzOf(problem);
+export function coordinateBound(problem: ProblemWithFacts, noiseBound: number): Record<string, number> {
+  const partial = problem.extraConstants?.largestPartial ?? lipschitzOf(problem);
   if (!Number.isFinite(partial)) return {};
   return { Ginf: noiseBound === 0 ? partial : roundedUp(partial + noiseBound) };
 }

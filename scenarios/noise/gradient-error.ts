@@ -10,12 +10,12 @@ import { dot, ERRORS, errorDirection } from 'boundlab/internal';
  */
 export const relativeError = noise({
   title: 'Gradient with a relative error',
-  satisfies: 'relative-error',
+  satisfies: ['relative-error(eps)'],
   instance: record({ eps: real(0, 0.95), kind: choice(...ERRORS) }),
 
   build({ eps, kind }) {
     return {
-      facts: { 'relative-error': [eps] },
+      constants: { eps },
       inexact(A, g, stream) {
         const size = A.mul(A.of(eps), A.sqrt(dot(A, g, g)));
         errorDirection(A, kind, g, stream).forEach((u, i) => (g[i] = A.add(g[i], A.mul(size, u))));
@@ -30,12 +30,12 @@ export const relativeError = noise({
  */
 export const absoluteError = noise({
   title: 'Gradient with an absolute error',
-  satisfies: 'absolute-error',
+  satisfies: ['absolute-error(delta)'],
   instance: record({ delta: real(0, 10), kind: choice(...ERRORS) }),
 
   build({ delta, kind }) {
     return {
-      facts: { 'absolute-error': [delta] },
+      constants: { delta },
       inexact(A, g, stream) {
         errorDirection(A, kind, g, stream).forEach((u, i) => (g[i] = A.add(g[i], A.mul(A.of(delta), u))));
       },

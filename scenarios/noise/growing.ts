@@ -1,7 +1,7 @@
 /** Noise whose variance grows with the optimality gap and with the gradient. It meets its bound with equality. */
 
 import { noise } from 'boundlab';
-import { choice, type Field, type Noise, positive, record, type Scalar } from 'boundlab/functions';
+import { choice, type Field, positive, record, type Scalar, type ScenarioNoise } from 'boundlab/functions';
 import { dot, roundedUp } from 'boundlab/internal';
 
 /** Each term is absent in half of the instances, so that bounds without it are tested too. */
@@ -15,8 +15,8 @@ const TERMS = {
 };
 
 /** g = ∇f(x) + s·r·(1, ..., 1)/√d with a random sign s, and r² = a·(f(x) - f*) + b·|∇f(x)|² + c. */
-function signNoise(a: number, b: number, c: number): Pick<Noise, 'dependent' | 'growth'> {
-  const dependent: Noise['dependent'] = (A: Field, g: Scalar[], stream, gap) => {
+function signNoise(a: number, b: number, c: number): Pick<ScenarioNoise, 'dependent' | 'growth'> {
+  const dependent: ScenarioNoise['dependent'] = (A: Field, g: Scalar[], stream, gap) => {
     const terms = A.add(a === 0 ? A.of(0) : A.mul(A.of(a), gap()), A.mul(A.of(b), dot(A, g, g)));
     const variance = A.add(terms, A.of(c));
     const sign = stream.sign();
@@ -31,15 +31,15 @@ function signNoise(a: number, b: number, c: number): Pick<Noise, 'dependent' | '
 /** Sign noise whose variance grows with the optimality gap and the squared gradient norm. */
 export const growingVariance = noise({
   title: 'Sign noise whose variance grows with the gap and the gradient',
-  satisfies: 'unbiased variance-growth second-moment-growth',
-  needs: 'minimizer',
+  satisfies: ['unbiased', 'variance-growth(a, b, sigma2)', 'second-moment-growth(a, bMoment, sigma2)'],
+  needs: ['minimizer'],
   instance: record(TERMS),
   build({ gap, gradient, constant, hasGap, hasGradient, hasConstant }) {
     const a = gap * hasGap;
     const b = gradient * hasGradient;
     const c = constant * hasConstant;
     return {
-      facts: { unbiased: [], 'variance-growth': [a, b, c], 'second-moment-growth': [a, roundedUp(1 + b), c] },
+      constants: { a, b, sigma2: c, bMoment: roundedUp(1 + b) },
       ...signNoise(a, b, c),
     };
   },
@@ -51,13 +51,13 @@ export const growingVariance = noise({
  */
 export const weakGrowth = noise({
   title: 'Sign noise whose second moment grows with the gap alone',
-  satisfies: 'unbiased second-moment-growth',
-  needs: 'minimizer smooth',
+  satisfies: ['unbiased', 'second-moment-growth(a, 0, sigma2)'],
+  needs: ['minimizer', 'smooth'],
   instance: record({ factor: positive(1, 10), constant: TERMS.constant, hasConstant: TERMS.hasConstant }),
   build({ factor, constant, hasConstant }, problem) {
     const [L] = problem!.facts.smooth ?? problem!.facts['smooth@each'] ?? [Number.POSITIVE_INFINITY];
     const a = roundedUp(2 * L * factor);
     const c = constant * hasConstant;
-    return { facts: { unbiased: [], 'second-moment-growth': [a, 0, c] }, ...signNoise(a, -1, c) };
+    return { constants: { a, sigma2: c }, ...signNoise(a, -1, c) };
   },
 });

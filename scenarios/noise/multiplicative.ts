@@ -5,11 +5,11 @@ import { roundedUp } from 'boundlab/internal';
 /** The stochastic gradient `(1 ± size)*∇f(x)` with a random sign. It satisfies strong growth with `rho = 1 + size^2`. */
 export const multiplicative = noise({
   title: 'Noise proportional to the gradient',
-  satisfies: 'unbiased strong-growth',
+  satisfies: ['unbiased', 'strong-growth(rho)'],
   instance: record({ size: real(0, 3) }),
 
   build: ({ size }) => ({
-    facts: { unbiased: [], 'strong-growth': [roundedUp(1 + size * size)] },
+    constants: { rho: roundedUp(1 + size * size) },
     relativeDeviation: size,
     dependent(A, g, stream) {
       const factor = A.of(1 + size * stream.sign());

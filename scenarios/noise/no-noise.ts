@@ -1,6 +1,6 @@
 import { noise } from 'boundlab';
 import { integer, record } from 'boundlab/functions';
-import { boundedFacts, roundedUp, unbiasedFacts } from 'boundlab/internal';
+import { normBounds, roundedUp, varianceBounds } from 'boundlab/internal';
 import { coordinateBound } from './coordinate-bound.js';
 
 /** The exact gradient, as the limiting case of every stochastic setting. `sigma2` is the declared bound on its variance. */
@@ -8,20 +8,26 @@ export const noNoise = noise({
   title: 'No noise',
   // This marks the trivial noise, which is combined with every objective.
   idle: true,
-  satisfies:
-    'unbiased bounded-variance bounded-second-moment symmetric-noise unimodal-noise bounded-noise surely-bounded-gradient',
+  satisfies: [
+    'unbiased',
+    'bounded-variance(sigma2)',
+    'bounded-second-moment(G)',
+    'symmetric-noise',
+    'unimodal-noise(sigma)',
+    'bounded-noise(B)',
+    'surely-bounded-gradient(Gmax)',
+  ],
   instance: record({ sigma2: integer(0, 1) }),
   scaling: { sigma2: 'variance' },
 
   build({ sigma2 }, problem) {
     return {
-      facts: {
-        ...unbiasedFacts(problem!, sigma2),
-        ...boundedFacts(problem!, sigma2 === 0 ? 0 : roundedUp(Math.sqrt(sigma2))),
-        'symmetric-noise': [],
-        'unimodal-noise': [sigma2 === 0 ? 0 : roundedUp(Math.sqrt(sigma2))],
+      constants: {
+        ...varianceBounds(problem!, sigma2),
+        ...normBounds(problem!, sigma2 === 0 ? 0 : roundedUp(Math.sqrt(sigma2))),
+        sigma: sigma2 === 0 ? 0 : roundedUp(Math.sqrt(sigma2)),
       },
-      constants: coordinateBound(problem!, Math.sqrt(sigma2)),
+      extraConstants: coordinateBound(problem!, Math.sqrt(sigma2)),
       additive: { variance: new Array<number>(problem!.dim).fill(0), add() {} },
     };
   },

@@ -2,15 +2,15 @@
 
 import { noise } from 'boundlab';
 import { record } from 'boundlab/functions';
-import { lipschitzOf, meanSquare, plainKernels, roundedUp, UNIFORM_SAMPLING, unbiasedFacts } from 'boundlab/internal';
+import { lipschitzOf, meanSquare, plainKernels, roundedUp, varianceBounds } from 'boundlab/internal';
 
 /** The gradient of a uniformly random component. Its properties follow from those of the components. */
 export const uniformSampling = noise({
   title: 'Uniform sampling of one component',
-  satisfies: 'unbiased uniform-sampling',
-  needs: 'finite-sum',
+  satisfies: ['unbiased', 'uniform-sampling'],
+  needs: ['finite-sum'],
   instance: record({}),
-  build: () => UNIFORM_SAMPLING,
+  build: () => ({ sampling: 'uniform' }),
 });
 
 /**
@@ -19,21 +19,22 @@ export const uniformSampling = noise({
  */
 export const boundedSampling = noise({
   title: 'Uniform sampling of one component with bounded gradients',
-  satisfies: 'unbiased uniform-sampling bounded-variance bounded-second-moment bounded-noise surely-bounded-gradient',
-  needs: 'finite-sum lipschitz@each',
+  satisfies: [
+    'unbiased',
+    'uniform-sampling',
+    'bounded-variance(sigma2)',
+    'bounded-second-moment(G)',
+    'bounded-noise(B)',
+    'surely-bounded-gradient(Gmax)',
+  ],
+  needs: ['finite-sum', 'lipschitz@each'],
   instance: record({}),
 
   build(_instance, problem) {
     const each = problem!.facts['lipschitz@each'][0];
     return {
-      facts: {
-        ...UNIFORM_SAMPLING.facts,
-        'bounded-variance': [roundedUp(each * each)],
-        'bounded-second-moment': [each],
-        'bounded-noise': [roundedUp(each + lipschitzOf(problem!))],
-        'surely-bounded-gradient': [each],
-      },
-      constants: { Ginf: each },
+      constants: { sigma2: roundedUp(each * each), G: each, B: roundedUp(each + lipschitzOf(problem!)), Gmax: each },
+      extraConstants: { Ginf: each },
       sampling: 'uniform',
     };
   },
@@ -45,11 +46,11 @@ export const boundedSampling = noise({
  */
 export const boundedVarianceSampling = noise({
   title: 'Uniform sampling of one component with bounded variance',
-  satisfies: 'unbiased uniform-sampling bounded-variance bounded-second-moment',
-  needs: 'finite-sum dissimilarity',
+  satisfies: ['unbiased', 'uniform-sampling', 'bounded-variance(sigma2)', 'bounded-second-moment(G)'],
+  needs: ['finite-sum', 'dissimilarity'],
   instance: record({}),
   build: (_instance, problem) => ({
-    facts: { ...UNIFORM_SAMPLING.facts, ...unbiasedFacts(problem!, problem!.facts.dissimilarity[0]) },
+    constants: varianceBounds(problem!, problem!.facts.dissimilarity[0]),
     sampling: 'uniform',
   }),
 });
@@ -60,8 +61,8 @@ export const boundedVarianceSampling = noise({
  */
 export const additiveSampling = noise({
   title: 'Uniform sampling of one of several quadratics with a common Hessian',
-  satisfies: 'unbiased uniform-sampling additive-noise',
-  needs: 'finite-sum dissimilarity quadratic@each minimizer',
+  satisfies: ['unbiased', 'uniform-sampling', 'additive-noise(sigma2)'],
+  needs: ['finite-sum', 'dissimilarity', 'quadratic@each', 'minimizer'],
   instance: record({}),
 
   build(_instance, problem) {
@@ -71,7 +72,7 @@ export const additiveSampling = noise({
       component.float64(plainKernels).gradient(Float64Array.from(minimizer!), gradient);
       return [...gradient];
     });
-    return { facts: { ...UNIFORM_SAMPLING.facts, 'additive-noise': [meanSquare(gradients)] }, sampling: 'uniform' };
+    return { constants: { sigma2: meanSquare(gradients) }, sampling: 'uniform' };
   },
 });
 
@@ -81,14 +82,14 @@ export const additiveSampling = noise({
  */
 export const strongGrowthSampling = noise({
   title: 'Uniform sampling of one component under interpolation',
-  satisfies: 'unbiased uniform-sampling strong-growth',
-  needs: 'finite-sum interpolation smooth@each strongly-convex',
+  satisfies: ['unbiased', 'uniform-sampling', 'strong-growth(rho)'],
+  needs: ['finite-sum', 'interpolation', 'smooth@each', 'strongly-convex'],
   instance: record({}),
 
   build(_instance, problem) {
     const { facts } = problem!;
     const [L] = facts['smooth@each'];
     const [mu] = facts['strongly-convex'] ?? facts['strongly-convex@each'];
-    return { facts: { ...UNIFORM_SAMPLING.facts, 'strong-growth': [roundedUp(L / mu)] }, sampling: 'uniform' };
+    return { constants: { rho: roundedUp(L / mu) }, sampling: 'uniform' };
   },
 });

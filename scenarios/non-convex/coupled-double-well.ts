@@ -9,7 +9,7 @@ import { doubleWell } from 'boundlab/internal';
 export const coupledDoubleWell = scenario({
   title: 'Coupled double wells',
   formula: 'f(x) = sum_i (x_i^2 - 1)^2/4 + coupling/2*sum_{i<d} (x_i - x_{i+1})^2',
-  satisfies: 'minimizer sublevel-smooth',
+  satisfies: ['minimizer', 'sublevel-smooth(L)'],
   instance: record({ coupling: positive(0.01, 5), start: list('d', real(-3, 3)) }, { d: [1, 5] }),
 
   build({ coupling, start }) {
@@ -27,10 +27,7 @@ export const coupledDoubleWell = scenario({
       minimizer: start.map(() => 1),
       minimum: 0,
       objective: dim > 1 ? sum([wells, ridges(square, steps, zeros, couplings)]) : wells,
-      facts: {
-        minimizer: [],
-        'sublevel-smooth': [safelyAbove(2 + 6 * Math.sqrt(level) + (dim > 1 ? 4 * coupling : 0))],
-      },
+      constants: { L: safelyAbove(2 + 6 * Math.sqrt(level) + (dim > 1 ? 4 * coupling : 0)) },
     };
   },
 });

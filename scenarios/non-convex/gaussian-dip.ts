@@ -17,7 +17,15 @@ const STEEPEST_CURVATURE = 1.3802;
 export const gaussianDip = scenario({
   title: 'Gaussian dip',
   formula: 'f(x) = 1 - exp(-x^2/2)',
-  satisfies: 'smooth lipschitz minimizer hessian-lipschitz regularizable sublevel-radius nonnegative',
+  satisfies: [
+    'smooth(L)',
+    'lipschitz(G)',
+    'minimizer',
+    'hessian-lipschitz(M)',
+    'regularizable',
+    'sublevel-radius(R)',
+    'nonnegative',
+  ],
   instance: record({ start: real(-8, 8) }),
 
   build({ start }) {
@@ -29,15 +37,7 @@ export const gaussianDip = scenario({
       objective: separable(gaussianDipLink, [1]),
       leastCurvature: (A, [x]) => curvature(A, x),
       cubicStep: (A, [x], g, M, out) => regularizedStep(A, [curvature(A, x)], g, M, out),
-      facts: {
-        smooth: [1],
-        lipschitz: [Math.exp(-1 / 2)],
-        minimizer: [],
-        nonnegative: [],
-        'hessian-lipschitz': [STEEPEST_CURVATURE],
-        regularizable: [],
-        'sublevel-radius': [Math.abs(start)],
-      },
+      constants: { L: 1, G: Math.exp(-1 / 2), M: STEEPEST_CURVATURE, R: Math.abs(start) },
     };
   },
 });

@@ -5,13 +5,13 @@ import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functi
 export const hilltop = scenario({
   title: 'Hilltop',
   formula: 'f(x) = -curvature/2*|x|^2',
-  satisfies: 'falling smooth',
+  satisfies: ['falling(b)', 'smooth(L)'],
   instance: record({ curvature: positive(0.05, 5), start: list('d', real(-1, 1)) }, { d: [1, 3] }),
 
   build: ({ curvature, start }) => ({
     dim: start.length,
     start,
     objective: diagonalQuadratic(start.map(() => -curvature)),
-    facts: { falling: [curvature], smooth: [curvature] },
+    constants: { b: curvature, L: curvature },
   }),
 });

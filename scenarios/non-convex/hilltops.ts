@@ -19,7 +19,7 @@ const hilltop: Link = {
 export const hilltops = scenario({
   title: 'Tilted hilltops',
   formula: 'f_i(x) = -sqrt(1 + x^2) + linearTerms_i*x',
-  satisfies: 'finite-sum smooth@each lipschitz@each dissimilarity',
+  satisfies: ['finite-sum(n)', 'smooth(L)@each', 'lipschitz(G)@each', 'dissimilarity(zeta2)'],
   instance: record({ linearTerms: list('n', real(-1, 1)), start: real(-1, 1) }, { n: [2, 4] }),
 
   build({ linearTerms, start }) {
@@ -31,11 +31,11 @@ export const hilltops = scenario({
       start: [start],
       objective: mean(components),
       components,
-      facts: {
-        'finite-sum': [linearTerms.length],
-        'smooth@each': [1],
-        'lipschitz@each': [1 + Math.max(...linearTerms.map(Math.abs))],
-        dissimilarity: [roundedUp(spread)],
+      constants: {
+        n: linearTerms.length,
+        L: 1,
+        G: 1 + Math.max(...linearTerms.map(Math.abs)),
+        zeta2: roundedUp(spread),
       },
     };
   },

@@ -9,7 +9,7 @@ import { factorization, plainKernels } from 'boundlab/internal';
 export const matrixFactorization = scenario({
   title: 'Symmetric matrix factorization',
   formula: 'f(X) = |X*X^T - factor*factor^T|_F^2/4',
-  satisfies: 'minimizer sublevel-smooth',
+  satisfies: ['minimizer', 'sublevel-smooth(L)'],
   instance: record(
     { factor: table('m', 'r', real(-2, 2)), start: table('m', 'r', real(-2, 2)) },
     { m: [2, 4], r: [1, 2] },
@@ -26,7 +26,7 @@ export const matrixFactorization = scenario({
       minimum: 0,
       objective,
       matrices: [[factor.length, factor[0].length]],
-      facts: { minimizer: [], 'sublevel-smooth': [safelyAbove(2 * size + 6 * Math.sqrt(level)) + 1e-9] },
+      constants: { L: safelyAbove(2 * size + 6 * Math.sqrt(level)) + 1e-9 },
     };
   },
 });

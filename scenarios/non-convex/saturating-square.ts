@@ -9,7 +9,7 @@ import { saturating } from 'boundlab/internal';
 export const saturatingSquare = scenario({
   title: 'A square that saturates',
   formula: 'f(x) = weight*x^2/(1 + x^2)',
-  satisfies: 'smooth minimizer quasar-convex',
+  satisfies: ['smooth(L)', 'minimizer', 'quasar-convex(gamma)'],
   instance: record({ weight: positive(0.1, 10), start: real(-10, 10) }),
 
   build({ weight, start }) {
@@ -19,11 +19,7 @@ export const saturatingSquare = scenario({
       minimizer: [0],
       minimum: 0,
       objective: separable(saturating, [weight]),
-      facts: {
-        smooth: [2 * weight],
-        minimizer: [],
-        'quasar-convex': [safelyBelow(Math.min(1, 2 / (1 + start ** 2)))],
-      },
+      constants: { L: 2 * weight, gamma: safelyBelow(Math.min(1, 2 / (1 + start ** 2))) },
     };
   },
 });

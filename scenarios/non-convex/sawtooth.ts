@@ -12,7 +12,7 @@ import { count, sawtooth as piece } from 'boundlab/internal';
 export const sawtooth = scenario({
   title: 'Sawtooth derivative',
   formula: "f(-u) = 0, f'(x) = L*(u - min_{j=0..teeth} |x - j*h*u|) for x <= teeth*h*u, else L*u",
-  satisfies: 'smooth minimizer',
+  satisfies: ['smooth(L)', 'minimizer'],
   instance: record({
     L: positive(0.1, 10),
     u: positive(0.05, 5),
@@ -28,7 +28,7 @@ export const sawtooth = scenario({
       minimizer: [-u],
       minimum: 0,
       objective: piece(L, u, h * u, teeth),
-      facts: { smooth: [L], minimizer: [] },
+      constants: { L },
     };
   },
 });

@@ -21,7 +21,7 @@ import { lengthOf } from 'boundlab/internal';
 export const sumOfCosines = scenario({
   title: 'Sum of cosines',
   formula: 'f(x) = sum_i weights_i*(1 - cos(<rows_i, x - center>))',
-  satisfies: 'smooth lipschitz minimizer coordinates coordinate-smooth',
+  satisfies: ['smooth(L)', 'lipschitz(G)', 'minimizer', 'coordinates(d)', 'coordinate-smooth(Lmax, d)'],
   instance: filter(
     record(
       {
@@ -50,12 +50,11 @@ export const sumOfCosines = scenario({
       minimizer: center,
       minimum: 0,
       objective: shifted(cosines, center),
-      facts: {
-        smooth: [L],
-        lipschitz: [safelyAbove(rows.reduce((sum, row, i) => sum + weights[i] * lengthOf(row), 0))],
-        minimizer: [],
-        coordinates: [center.length],
-        'coordinate-smooth': [L, center.length],
+      constants: {
+        L,
+        G: safelyAbove(rows.reduce((sum, row, i) => sum + weights[i] * lengthOf(row), 0)),
+        d: center.length,
+        Lmax: L,
       },
     };
   },

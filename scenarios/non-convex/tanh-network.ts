@@ -39,7 +39,14 @@ export const tanhNetwork = scenario({
   title: 'Tanh network with bounded output weights',
   formula:
     'f_i(v, W) = log(1 + exp(-c/sqrt(m)*<tanh(v), tanh(W*rows_i/|rows_i|)>)) with m units, from v = outer, W = inner',
-  satisfies: 'finite-sum bounded-below smooth@each lipschitz@each dissimilarity nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'bounded-below',
+    'smooth(L)@each',
+    'lipschitz(G)@each',
+    'dissimilarity(zeta2)',
+    'nonnegative@each',
+  ],
   instance: record(
     {
       rows: table('n', 'p', real(-1, 1)),
@@ -61,15 +68,8 @@ export const tanhNetwork = scenario({
       minimum: 0,
       objective,
       components: inputs.map((input) => meanLoss([input], width, scale)),
-      constants: { largestPartial: scale },
-      facts: {
-        'finite-sum': [rows.length],
-        'nonnegative@each': [],
-        'bounded-below': [],
-        'smooth@each': [roundedUp((c * c) / 4 + scale)],
-        'lipschitz@each': [roundedUp(c)],
-        dissimilarity: [roundedUp(c * c)],
-      },
+      extraConstants: { largestPartial: scale },
+      constants: { n: rows.length, L: roundedUp((c * c) / 4 + scale), G: roundedUp(c), zeta2: roundedUp(c * c) },
     };
   },
 });

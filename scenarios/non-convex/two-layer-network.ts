@@ -15,7 +15,7 @@ export const twoLayerNetwork = scenario({
   title: 'Two-layer network',
   formula:
     'f(a, W) = mean_i (<a, tanh(W*inputs_i)> - targets_i)^2/2 + ridge/2*(|a|^2 + |W|_F^2), from a = outer, W = inner',
-  satisfies: 'bounded-below sublevel-smooth',
+  satisfies: ['bounded-below', 'sublevel-smooth(L)'],
   instance: record(
     {
       inputs: table('n', 'p', real(-1, 1)),
@@ -42,7 +42,7 @@ export const twoLayerNetwork = scenario({
       start,
       minimum: 0,
       objective,
-      facts: { 'bounded-below': [], 'sublevel-smooth': [L * (1 + 1e-9)] },
+      constants: { L: L * (1 + 1e-9) },
     };
   },
 });

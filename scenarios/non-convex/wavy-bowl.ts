@@ -9,7 +9,7 @@ import { waves } from 'boundlab/internal';
 export const wavyBowl = scenario({
   title: 'Quadratic plus waves, with local minima',
   formula: 'f(x) = weight*(x^2 + 12*sin(x)^2)',
-  satisfies: 'smooth minimizer quadratic-growth constrained',
+  satisfies: ['smooth(L)', 'minimizer', 'quadratic-growth(mu)', 'constrained'],
   instance: record({ weight: positive(0.1, 10), start: real(-20, 20) }),
 
   build({ weight, start }) {
@@ -20,7 +20,7 @@ export const wavyBowl = scenario({
       minimum: 0,
       objective: separable(waves(12), [weight]),
       proximal: boxSet([Number.NEGATIVE_INFINITY], [Number.POSITIVE_INFINITY]),
-      facts: { smooth: [26 * weight], minimizer: [], 'quadratic-growth': [2 * weight], constrained: [] },
+      constants: { L: 26 * weight, mu: 2 * weight },
     };
   },
 });

@@ -9,7 +9,13 @@ import { linearLosses } from 'boundlab/internal';
 export const linearOnBox = scenario({
   title: 'Linear losses on a box',
   formula: 'the i-th loss is <slopes_i, x> for |x_j| <= radius; the slopes repeat',
-  satisfies: 'online-losses box bounded-set lipschitz-losses coordinate-lipschitz-losses',
+  satisfies: [
+    'online-losses',
+    'box(Dinf)',
+    'bounded-set(diam)',
+    'lipschitz-losses(G)',
+    'coordinate-lipschitz-losses(Ginf)',
+  ],
   instance: record(
     { radius: positive(0.1, 10), slopes: table('period', 'd', integer(-4, 4)), start: list('d', real(-1, 1)) },
     { period: [1, 6], d: [1, 4] },
@@ -26,12 +32,11 @@ export const linearOnBox = scenario({
       losses: linearLosses(slopes, (A, total) =>
         total.reduce((sum, slope) => A.sub(sum, A.mul(A.of(radius), A.abs(slope))), A.of(0)),
       ),
-      facts: {
-        'online-losses': [],
-        box: [side],
-        'bounded-set': [side * Math.sqrt(dim) * (1 + 2 * Number.EPSILON)],
-        'lipschitz-losses': [Math.max(...slopes.map((slope) => Math.hypot(...slope))) * (1 + 2 * Number.EPSILON) || 1],
-        'coordinate-lipschitz-losses': [Math.max(...slopes.flat().map(Math.abs)) || 1],
+      constants: {
+        Dinf: side,
+        diam: side * Math.sqrt(dim) * (1 + 2 * Number.EPSILON),
+        G: Math.max(...slopes.map((slope) => Math.hypot(...slope))) * (1 + 2 * Number.EPSILON) || 1,
+        Ginf: Math.max(...slopes.flat().map(Math.abs)) || 1,
       },
     };
   },

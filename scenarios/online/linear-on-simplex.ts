@@ -1,13 +1,13 @@
 /** Online linear optimization on the probability simplex. */
 
 import { scenario } from 'boundlab';
-import { type Problem, real, record, simplexSet, table } from 'boundlab/functions';
+import { real, record, type ScenarioProblem, simplexSet, table } from 'boundlab/functions';
 import { linearLosses } from 'boundlab/internal';
 
 const SIZES = { period: [1, 6], d: [2, 6] } as const;
 
 /** Linear losses on the simplex, the list repeated for ever, from the uniform distribution; the best decision is a corner. */
-function onSimplex(slopes: readonly (readonly number[])[]): Problem {
+function onSimplex(slopes: readonly (readonly number[])[]): ScenarioProblem {
   const dim = slopes[0].length;
   const up = 1 + 2 * Number.EPSILON;
   return {
@@ -15,12 +15,11 @@ function onSimplex(slopes: readonly (readonly number[])[]): Problem {
     start: new Array<number>(dim).fill(1 / dim),
     proximal: simplexSet,
     losses: linearLosses(slopes, (A, total) => total.reduce((a, b) => (A.compare(b, a) < 0 ? b : a))),
-    facts: {
-      'online-losses': [],
-      simplex: [1],
-      'bounded-set': [Math.SQRT2],
-      'lipschitz-losses': [Math.max(...slopes.map((slope) => Math.hypot(...slope))) * up],
-      'coordinate-lipschitz-losses': [Math.max(...slopes.flat().map(Math.abs))],
+    constants: {
+      R: 1,
+      diam: Math.SQRT2,
+      G: Math.max(...slopes.map((slope) => Math.hypot(...slope))) * up,
+      Ginf: Math.max(...slopes.flat().map(Math.abs)),
     },
   };
 }
@@ -29,7 +28,13 @@ function onSimplex(slopes: readonly (readonly number[])[]): Problem {
 export const linearOnSimplex = scenario({
   title: 'Linear losses on the simplex',
   formula: 'the i-th loss is <slopes_i, x> on the simplex; the slopes repeat',
-  satisfies: 'online-losses simplex bounded-set lipschitz-losses coordinate-lipschitz-losses',
+  satisfies: [
+    'online-losses',
+    'simplex(R)',
+    'bounded-set(diam)',
+    'lipschitz-losses(G)',
+    'coordinate-lipschitz-losses(Ginf)',
+  ],
   instance: record({ slopes: table('period', 'd', real(-1, 1)) }, SIZES),
   build: ({ slopes }) => onSimplex(slopes),
 });
@@ -38,11 +43,18 @@ export const linearOnSimplex = scenario({
 export const experts = scenario({
   title: 'Expert advice, losses in [0, 1]',
   formula: 'the i-th loss is <losses_i, x> on the simplex; the losses repeat',
-  satisfies: 'online-losses simplex bounded-set lipschitz-losses coordinate-lipschitz-losses bounded-losses',
+  satisfies: [
+    'online-losses',
+    'simplex(R)',
+    'bounded-set(diam)',
+    'lipschitz-losses(G)',
+    'coordinate-lipschitz-losses(Ginf)',
+    'bounded-losses(M)',
+  ],
   instance: record({ losses: table('period', 'd', real(0, 1)) }, SIZES),
 
   build({ losses }) {
     const problem = onSimplex(losses);
-    return { ...problem, facts: { ...problem.facts, 'bounded-losses': [Math.max(...losses.flat())] } };
+    return { ...problem, constants: { ...problem.constants, M: Math.max(...losses.flat()) } };
   },
 });

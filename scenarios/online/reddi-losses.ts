@@ -12,7 +12,14 @@ import { linearLosses } from 'boundlab/internal';
 export const reddiLosses = scenario({
   title: 'One large gradient in three (Reddi, Kale & Kumar)',
   formula: 'the losses C*slope*x, -slope*x, -slope*x repeat, for |x| <= radius',
-  satisfies: 'online-losses box bounded-set lipschitz-losses coordinate-lipschitz-losses rare-large-gradient',
+  satisfies: [
+    'online-losses',
+    'box(Dinf)',
+    'bounded-set(diam)',
+    'lipschitz-losses(G)',
+    'coordinate-lipschitz-losses(Ginf)',
+    'rare-large-gradient(C, slope, radius)',
+  ],
   instance: record({ C: positive(2.05, 20), slope: choice(1, 0.125, 8), radius: positive(0.1, 10) }),
 
   build({ C, slope, radius }) {
@@ -23,14 +30,7 @@ export const reddiLosses = scenario({
       start: [radius],
       proximal: boxSet([-radius], [radius]),
       losses: linearLosses([[C * slope], [-slope], [-slope]], (A, [total]) => A.neg(A.mul(A.of(radius), A.abs(total)))),
-      facts: {
-        'online-losses': [],
-        box: [side],
-        'bounded-set': [side],
-        'lipschitz-losses': [gradientBound],
-        'coordinate-lipschitz-losses': [gradientBound],
-        'rare-large-gradient': [C, slope, radius],
-      },
+      constants: { Dinf: side, diam: side, G: gradientBound, Ginf: gradientBound, C, slope, radius },
     };
   },
 });

@@ -1,7 +1,14 @@
 /** Online losses on a cube whose slopes form a piecewise geometric sequence, at any horizon and dimension. */
 
 import { scenario } from 'boundlab';
-import { boxSet, type InstanceGenerator, type Losses, type Problem, positive, record } from 'boundlab/functions';
+import {
+  boxSet,
+  type InstanceGenerator,
+  type Losses,
+  positive,
+  record,
+  type ScenarioProblem,
+} from 'boundlab/functions';
 import { count, generatedAs, perField, roundedUp, SEGMENT_FIELDS, segmentSequence } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
@@ -32,7 +39,13 @@ const SCALING = {
   d: 'dimension',
   ...SEGMENT_FIELDS,
 } as const;
-const FACTS = 'online-losses box bounded-set lipschitz-losses coordinate-lipschitz-losses';
+const SHARED = [
+  'online-losses',
+  'box(Dinf)',
+  'bounded-set(diam)',
+  'lipschitz-losses(G)',
+  'coordinate-lipschitz-losses(Ginf)',
+] as const;
 
 const perCoordinate = ({ scale, distance, d }: Instance) => ({
   slope: scale / Math.sqrt(d),
@@ -77,7 +90,7 @@ function cubeLosses(slopes: readonly number[], mu: number, radius: number, d: nu
   };
 }
 
-function segmentProblem(instance: Instance, mu: number): Problem {
+function segmentProblem(instance: Instance, mu: number): ScenarioProblem {
   const { d } = instance;
   const { slope, radius } = perCoordinate(instance);
   const gradientBound = mu > 0 ? roundedUp(slope + mu * radius) : slope;
@@ -88,13 +101,12 @@ function segmentProblem(instance: Instance, mu: number): Problem {
     start: all(radius),
     proximal: boxSet(all(-radius), all(radius)),
     losses: cubeLosses(slopesOf(instance), mu, radius, d),
-    facts: {
-      'online-losses': [],
-      ...(mu > 0 && { 'strongly-convex-losses': [mu] }),
-      box: [2 * radius],
-      'bounded-set': [2 * radius * root],
-      'lipschitz-losses': [gradientBound * root],
-      'coordinate-lipschitz-losses': [gradientBound],
+    constants: {
+      ...(mu > 0 && { mu }),
+      Dinf: 2 * radius,
+      diam: 2 * radius * root,
+      G: gradientBound * root,
+      Ginf: gradientBound,
     },
   };
 }
@@ -104,7 +116,7 @@ export const segmentLosses = scenario<Instance>({
   title: 'Linear losses with piecewise geometric slopes',
   formula: 'the i-th loss is slopes_i*sum_j x_j for |x_j| <= radius; the slopes repeat',
   formulaData,
-  satisfies: FACTS,
+  satisfies: SHARED,
   instance: record(FIELDS),
   scaling: SCALING,
   build: (instance) => segmentProblem(instance, 0),
@@ -115,7 +127,7 @@ export const stronglyConvexSegmentLosses = scenario<Instance>({
   title: 'Quadratic losses with piecewise geometric slopes',
   formula: 'the i-th loss is slopes_i*sum_j x_j + mu*|x|^2/2 for |x_j| <= radius; the slopes repeat',
   formulaData: (instance) => ({ mu: curvatureOf(instance), ...formulaData(instance) }),
-  satisfies: `${FACTS} strongly-convex-losses`,
+  satisfies: [...SHARED, 'strongly-convex-losses(mu)'],
   onlyFor: [['strongly-convex-losses']],
   instance: record({ ...FIELDS, kappa: factor(0.5, 100) }),
   scaling: { ...SCALING, kappa: 'condition number' },

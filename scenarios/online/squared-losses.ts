@@ -32,7 +32,14 @@ function squaredLosses(mu: number, targets: readonly number[]): Losses {
 export const squaredOnInterval = scenario({
   title: 'Squared losses on an interval',
   formula: 'the i-th loss is mu/2*(x - radius*targets_i)^2 for |x| <= radius; the targets repeat',
-  satisfies: 'online-losses strongly-convex-losses box bounded-set lipschitz-losses coordinate-lipschitz-losses',
+  satisfies: [
+    'online-losses',
+    'strongly-convex-losses(mu)',
+    'box(Dinf)',
+    'bounded-set(diam)',
+    'lipschitz-losses(G)',
+    'coordinate-lipschitz-losses(Ginf)',
+  ],
   instance: record(
     { mu: positive(0.1, 10), radius: positive(0.1, 10), targets: list('period', real(-1, 1)), start: real(-1, 1) },
     { period: [1, 6] },
@@ -48,14 +55,7 @@ export const squaredOnInterval = scenario({
         mu,
         targets.map((z) => radius * z),
       ),
-      facts: {
-        'online-losses': [],
-        'strongly-convex-losses': [mu],
-        box: [2 * radius],
-        'bounded-set': [2 * radius],
-        'lipschitz-losses': [gradientBound],
-        'coordinate-lipschitz-losses': [gradientBound],
-      },
+      constants: { mu, Dinf: 2 * radius, diam: 2 * radius, G: gradientBound, Ginf: gradientBound },
     };
   },
 });

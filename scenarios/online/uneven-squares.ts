@@ -31,7 +31,14 @@ export const unevenSquares = scenario({
   title: 'Squared losses with uneven scales',
   formula:
     'the losses sum_j c_j*(x_j + 1)^2/2 and sum_j c_j*(x_j - 1)^2/2 alternate, for |x_j| <= 1; c_j log-spaced in [1/kappa, 1]',
-  satisfies: 'online-losses strongly-convex-losses box bounded-set lipschitz-losses coordinate-lipschitz-losses',
+  satisfies: [
+    'online-losses',
+    'strongly-convex-losses(mu)',
+    'box(Dinf)',
+    'bounded-set(diam)',
+    'lipschitz-losses(G)',
+    'coordinate-lipschitz-losses(Ginf)',
+  ],
   experimentOnly: true,
   instance: record({ d: dimension, kappa: spread }),
 
@@ -43,13 +50,12 @@ export const unevenSquares = scenario({
       start: corner(1),
       proximal: boxSet(corner(-1), corner(1)),
       losses: weightedSquares(weights),
-      facts: {
-        'online-losses': [],
-        'strongly-convex-losses': [weights[d - 1]],
-        box: [2],
-        'bounded-set': [safelyAbove(2 * Math.sqrt(d))],
-        'lipschitz-losses': [2 * normBound(weights)],
-        'coordinate-lipschitz-losses': [2],
+      constants: {
+        mu: weights[d - 1],
+        Dinf: 2,
+        diam: safelyAbove(2 * Math.sqrt(d)),
+        G: 2 * normBound(weights),
+        Ginf: 2,
       },
     };
   },

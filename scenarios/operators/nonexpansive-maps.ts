@@ -12,7 +12,7 @@ import { PLANES } from '../formulas.js';
 export const rotation = scenario({
   title: 'Rotation, plane by plane',
   formula: `T(z)_j = center_j + exp(i*angles_j)*(z_j - center_j); ${PLANES}`,
-  satisfies: 'nonexpansive@T fixed-point',
+  satisfies: ['nonexpansive@T', 'fixed-point'],
   instance: record(
     {
       angles: list('m', real(-Math.PI, Math.PI)),
@@ -31,7 +31,6 @@ export const rotation = scenario({
       start: start.flatMap(({ u, v }) => [u, v]),
       minimizer: about,
       operators: { T: { apply } },
-      facts: { 'nonexpansive@T': [], 'fixed-point': [] },
     };
   },
 });
@@ -43,7 +42,7 @@ export const rotation = scenario({
 export const reflectedAbsoluteValues = scenario({
   title: 'Reflected proximal map of absolute values',
   formula: 'T(x)_i = -x_i for |x_i| <= weights_i, else x_i - 2*weights_i*sign(x_i)',
-  satisfies: 'nonexpansive@T fixed-point',
+  satisfies: ['nonexpansive@T', 'fixed-point'],
   instance: record({ weights: list('d', positive(0.01, 5)), start: list('d', real(-10, 10)) }, { d: [1, 8] }),
 
   build({ weights, start }) {
@@ -59,7 +58,6 @@ export const reflectedAbsoluteValues = scenario({
       start,
       minimizer: weights.map(() => 0),
       operators: { T: { apply } },
-      facts: { 'nonexpansive@T': [], 'fixed-point': [] },
     };
   },
 });
@@ -71,7 +69,7 @@ export const reflectedAbsoluteValues = scenario({
 export const expansion = scenario({
   title: 'Multiplication by a number',
   formula: 'T(x) = factor*x',
-  satisfies: 'fixed-point',
+  satisfies: ['fixed-point'],
   instance: record({ factor: real(-3, 3), start: list('d', real(-10, 10)) }, { d: [1, 4] }),
 
   build({ factor, start }) {
@@ -82,7 +80,6 @@ export const expansion = scenario({
       start,
       minimizer: start.map(() => 0),
       operators: { T: { apply } },
-      facts: { 'fixed-point': [] },
     };
   },
 });

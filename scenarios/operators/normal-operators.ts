@@ -1,7 +1,7 @@
 /** Linear operators that scale and rotate orthogonal planes. They include the gradient fields of bilinear games. */
 
 import { scenario } from 'boundlab';
-import { type Facts, list, type Operator, type Problem, positive, real, record } from 'boundlab/functions';
+import { type Constants, list, type Operator, positive, real, record, type ScenarioProblem } from 'boundlab/functions';
 import { type InvariantPlane, largestModulus, leastInverse, leastReal, normalOperator } from 'boundlab/internal';
 import { PLANES } from '../formulas.js';
 
@@ -15,15 +15,19 @@ interface Point {
 
 const flat = (points: readonly Point[]): number[] => points.flatMap(({ u, v }) => [u, v]);
 
-/** Builds the problem of a normal operator with its zero at 0, and adds the properties that all such operators have. */
-function aboutOrigin(planes: readonly InvariantPlane[], start: readonly Point[], facts: Facts): Problem {
+/** Builds the problem of a normal operator with its zero at 0, and adds its Lipschitz constant. */
+function aboutOrigin(
+  planes: readonly InvariantPlane[],
+  start: readonly Point[],
+  constants: Constants,
+): ScenarioProblem {
   const center = planes.flatMap(() => [0, 0]);
   return {
     dim: center.length,
     start: flat(start),
     minimizer: center,
     operators: { A: normalOperator(planes, center) },
-    facts: { ...facts, 'lipschitz-operator@A': [largestModulus(planes)], 'resolvable@A': [], zero: [] },
+    constants: { ...constants, L: largestModulus(planes) },
   };
 }
 
@@ -34,14 +38,11 @@ function aboutOrigin(planes: readonly InvariantPlane[], start: readonly Point[],
 export const stronglyMonotoneField = scenario({
   title: 'Scaling and rotation, plane by plane',
   formula: `A(z)_j = planes_j*z_j; ${PLANES}`,
-  satisfies: 'strongly-monotone@A lipschitz-operator@A cocoercive@A resolvable@A zero',
+  satisfies: ['strongly-monotone(mu)@A', 'lipschitz-operator(L)@A', 'cocoercive(beta)@A', 'resolvable@A', 'zero'],
   instance: record({ planes: list('m', plane), start: list('m', point) }, { m: [1, 4] }),
 
   build({ planes, start }) {
-    return aboutOrigin(planes, start, {
-      'strongly-monotone@A': [leastReal(planes)],
-      'cocoercive@A': [leastInverse(planes)],
-    });
+    return aboutOrigin(planes, start, { mu: leastReal(planes), beta: leastInverse(planes) });
   },
 });
 
@@ -52,14 +53,14 @@ export const stronglyMonotoneField = scenario({
 export const rotationField = scenario({
   title: 'Rotation field of a bilinear game',
   formula: `A(z)_j = i*speeds_j*z_j; ${PLANES}`,
-  satisfies: 'monotone@A lipschitz-operator@A resolvable@A zero',
+  satisfies: ['monotone@A', 'lipschitz-operator(L)@A', 'resolvable@A', 'zero'],
   instance: record({ speeds: list('m', positive(0.05, 5)), start: list('m', point) }, { m: [1, 4] }),
 
   build({ speeds, start }) {
     return aboutOrigin(
       speeds.map((imaginary) => ({ real: 0, imaginary })),
       start,
-      { 'monotone@A': [] },
+      {},
     );
   },
 });
@@ -71,7 +72,7 @@ export const rotationField = scenario({
 export const normalPair = scenario({
   title: 'Two operators that scale and rotate',
   formula: `A(z)_j = first_j*(z_j - center_j), B(z)_j = second_j*(z_j - center_j); ${PLANES}`,
-  satisfies: 'strongly-monotone@A cocoercive@B resolvable@A resolvable@B zero',
+  satisfies: ['strongly-monotone(mu)@A', 'cocoercive(beta)@B', 'resolvable@A', 'resolvable@B', 'zero'],
   instance: record(
     {
       first: list('m', plane),
@@ -88,13 +89,7 @@ export const normalPair = scenario({
       start: flat(start),
       minimizer: flat(center),
       operators: { A: normalOperator(first, flat(center)), B: normalOperator(second, flat(center)) },
-      facts: {
-        'strongly-monotone@A': [leastReal(first)],
-        'cocoercive@B': [leastInverse(second)],
-        'resolvable@A': [],
-        'resolvable@B': [],
-        zero: [],
-      },
+      constants: { mu: leastReal(first), beta: leastInverse(second) },
     };
   },
 });
@@ -106,7 +101,14 @@ export const normalPair = scenario({
 export const gamePair = scenario({
   title: 'A rotation field and a strongly monotone operator',
   formula: `A(z)_j = planes_j*z_j, B(z)_j = i*speeds_j*z_j; ${PLANES}`,
-  satisfies: 'strongly-monotone@A monotone@B lipschitz-operator@B resolvable@A resolvable@B zero',
+  satisfies: [
+    'strongly-monotone(mu)@A',
+    'monotone@B',
+    'lipschitz-operator(L)@B',
+    'resolvable@A',
+    'resolvable@B',
+    'zero',
+  ],
   instance: record(
     { planes: list('m', plane), speeds: list('m', positive(0.05, 5)), start: list('m', point) },
     { m: [1, 4] },
@@ -120,14 +122,7 @@ export const gamePair = scenario({
       start: flat(start),
       minimizer: center,
       operators: { A: normalOperator(planes, center), B: normalOperator(rotations, center) },
-      facts: {
-        'strongly-monotone@A': [leastReal(planes)],
-        'monotone@B': [],
-        'lipschitz-operator@B': [largestModulus(rotations)],
-        'resolvable@A': [],
-        'resolvable@B': [],
-        zero: [],
-      },
+      constants: { mu: leastReal(planes), L: largestModulus(rotations) },
     };
   },
 });
@@ -139,7 +134,7 @@ export const gamePair = scenario({
 export const linearField = scenario({
   title: 'Expansion and rotation, plane by plane',
   formula: `A(z)_j = planes_j*z_j; ${PLANES}`,
-  satisfies: 'lipschitz-operator@A resolvable@A zero',
+  satisfies: ['lipschitz-operator(L)@A', 'resolvable@A', 'zero'],
   instance: record(
     { planes: list('m', record({ real: real(-5, 5), imaginary: real(-5, 5) }, {})), start: list('m', point) },
     { m: [1, 4] },
@@ -157,14 +152,14 @@ export const linearField = scenario({
 export const bilinearGame = scenario({
   title: 'Bilinear game',
   formula: 'A(u, v) = coupling*(v, -u) for each pair (u, v) = (x_{2j-1}, x_{2j})',
-  satisfies: 'skew@A monotone@A lipschitz-operator@A resolvable@A zero',
+  satisfies: ['skew(b)@A', 'monotone@A', 'lipschitz-operator(L)@A', 'resolvable@A', 'zero'],
   instance: record({ coupling: positive(0.05, 5), start: list('m', point) }, { m: [1, 4] }),
 
   build({ coupling, start }) {
     return aboutOrigin(
       start.map(() => ({ real: 0, imaginary: -coupling })),
       start,
-      { 'skew@A': [coupling], 'monotone@A': [] },
+      { b: coupling },
     );
   },
 });
@@ -173,7 +168,7 @@ export const bilinearGame = scenario({
 export const bilinearPlayers = scenario({
   title: 'Bilinear game, one operator for each player',
   formula: 'A(u, v) = (coupling*v, 0), B(u, v) = (0, -coupling*u) for each pair (u, v) = (x_{2j-1}, x_{2j})',
-  satisfies: 'players zero',
+  satisfies: ['players(b)', 'zero'],
   instance: record({ coupling: positive(0.05, 5), start: list('m', point) }, { m: [1, 4] }),
 
   build({ coupling, start }) {
@@ -189,7 +184,7 @@ export const bilinearPlayers = scenario({
       start: flat(start),
       minimizer: start.flatMap(() => [0, 0]),
       operators: { A: side(0, coupling), B: side(1, -coupling) },
-      facts: { players: [coupling], zero: [] },
+      constants: { b: coupling },
     };
   },
 });

@@ -10,7 +10,7 @@ import { plainKernels, separableFlow, threeSlopes, threeSlopesFlow } from 'bound
 export const dentedParabola = scenario({
   title: 'A parabola with a dent',
   formula: "f(0) = f'(0) = 0, f''(x) = -concavity*L for kink < x < 2*kink, else L",
-  satisfies: 'smooth pl kl minimizer nearest-minimizer flowing',
+  satisfies: ['smooth(L)', 'pl(mu)', 'kl(theta, g)', 'minimizer', 'nearest-minimizer', 'flowing'],
   instance: record({
     L: positive(0.1, 10),
     concavity: real(0.1, 0.8),
@@ -30,14 +30,7 @@ export const dentedParabola = scenario({
       minimum: 0,
       objective,
       flow: separableFlow([threeSlopesFlow(L, -concavity * L, kink)]),
-      facts: {
-        smooth: [L],
-        pl: [safelyBelow(mu)],
-        kl: [theta, safelyBelow(Math.sqrt(2 * mu * level))],
-        minimizer: [],
-        'nearest-minimizer': [],
-        flowing: [],
-      },
+      constants: { L, mu: safelyBelow(mu), theta, g: safelyBelow(Math.sqrt(2 * mu * level)) },
     };
   },
 });

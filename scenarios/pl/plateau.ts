@@ -10,7 +10,7 @@ export const plateau = scenario({
   title: 'The flattest PL function',
   formula:
     "f(x) = weight*sum_i phi(|x_i|), phi(0) = 0, phi'(t) = min(t, max(2*width - t, s + mu*(t - 2*width + s))), s = width*sqrt(2*mu/(1 + mu))",
-  satisfies: 'smooth pl minimizer nearest-minimizer',
+  satisfies: ['smooth(L)', 'pl(mu)', 'minimizer', 'nearest-minimizer'],
   instance: record(
     { weight: positive(0.1, 10), mu: positive(1e-4, 0.3), width: positive(0.1, 10), start: list('d', real(1, 3)) },
     { d: [1, 3] },
@@ -26,7 +26,7 @@ export const plateau = scenario({
         plateauLink(mu, width),
         start.map(() => weight),
       ),
-      facts: { smooth: [weight], pl: [safelyBelow(mu * weight)], minimizer: [], 'nearest-minimizer': [] },
+      constants: { L: weight, mu: safelyBelow(mu * weight) },
     };
   },
 });

@@ -5,17 +5,17 @@
 
 import { scenario } from 'boundlab';
 import {
+  type Constants,
   type Data,
-  type Facts,
   filter,
   huberLink,
   list,
   type Objective,
-  type Problem,
   positive,
   real,
   record,
   rotated,
+  type ScenarioProblem,
   safelyAbove,
   safelyBelow,
   separable,
@@ -36,7 +36,13 @@ const SIZES = { d: [2, 6] } as const;
 const NONZERO = ['a normal that is not zero', ({ normal }: Instance) => Math.hypot(...normal) > 1e-3] as const;
 type Instance = { readonly [K in keyof typeof FIELDS]: Data<(typeof FIELDS)[K]> };
 
-const SHARED = 'smooth minimizer coordinates coordinate-smooth sublevel-radius';
+const SHARED = [
+  'smooth(L)',
+  'minimizer',
+  'coordinates(d)',
+  'coordinate-smooth(Lmax, d)',
+  'sublevel-radius(R)',
+] as const;
 
 /** Returns sum_i weights_i*(mu*x_i^2/2 + huber(x_i)), whose curvature drops from 1 + mu to mu at the kink. */
 export const twoCurvatures = (weights: readonly number[], mu: number, kink: number): Objective =>
@@ -51,8 +57,8 @@ function reflected(
   { weights, normal, start }: Instance,
   low: number,
   high: number,
-  facts: Facts,
-): Problem {
+  constants: Constants,
+): ScenarioProblem {
   const dim = weights.length;
   const L = high * Math.max(...weights);
   const growth = low * Math.min(...weights);
@@ -62,13 +68,12 @@ function reflected(
     minimizer: weights.map(() => 0),
     minimum: 0,
     objective: rotated(f, normal),
-    facts: {
-      ...facts,
-      smooth: [safelyAbove(L)],
-      minimizer: [],
-      coordinates: [dim],
-      'coordinate-smooth': [safelyAbove(high * Math.max(...curvatures(weights, normal))), dim],
-      'sublevel-radius': [safelyAbove(Math.sqrt(L / growth) * Math.hypot(...start))],
+    constants: {
+      ...constants,
+      L: safelyAbove(L),
+      d: dim,
+      Lmax: safelyAbove(high * Math.max(...curvatures(weights, normal))),
+      R: safelyAbove(Math.sqrt(L / growth) * Math.hypot(...start)),
     },
   };
 }
@@ -80,12 +85,12 @@ function reflected(
 export const rotatedHuber = scenario({
   title: 'Rotated sum of Huber functions plus ridge',
   formula: `f(x) = sum_i weights_i*(mu*y_i^2/2 + huber(y_i, kink)), ${REFLECTION}, ${HUBER}`,
-  satisfies: `${SHARED} strongly-convex`,
+  satisfies: [...SHARED, 'strongly-convex(mu)'],
   supplements: 'coordinates sublevel-radius',
   instance: filter(record({ ...FIELDS, mu: positive(0.01, 10), kink: positive(0.01, 10) }, SIZES), ...NONZERO),
   build: ({ mu, kink, ...instance }) =>
     reflected(twoCurvatures(instance.weights, mu, kink), instance, mu, 1 + mu, {
-      'strongly-convex': [safelyBelow(mu * Math.min(...instance.weights))],
+      mu: safelyBelow(mu * Math.min(...instance.weights)),
     }),
 });
 
@@ -93,12 +98,12 @@ export const rotatedHuber = scenario({
 export const rotatedWaves = scenario({
   title: 'Rotated sum of non-convex PL functions',
   formula: `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2), ${REFLECTION}`,
-  satisfies: `${SHARED} pl quasar-convex`,
+  satisfies: [...SHARED, 'pl(mu)', 'quasar-convex(gamma)'],
   supplements: 'coordinates sublevel-radius',
   instance: filter(record(FIELDS, SIZES), ...NONZERO),
   build: (instance) =>
     reflected(separable(wavySquare, instance.weights), instance, 2, 8, {
-      pl: [safelyBelow(WAVY_MU * Math.min(...instance.weights))],
-      'quasar-convex': [WAVY_GAMMA],
+      mu: safelyBelow(WAVY_MU * Math.min(...instance.weights)),
+      gamma: WAVY_GAMMA,
     }),
 });

@@ -24,7 +24,7 @@ const smallestEigenvalueOf = (rows: readonly number[][]): number =>
 export const singularLeastSquares = scenario({
   title: 'Underdetermined least squares',
   formula: 'f(x) = mean_i <rows_i, x - center>^2/2',
-  satisfies: 'convex smooth pl minimizer quadratic',
+  satisfies: ['convex', 'smooth(L)', 'pl(mu)', 'minimizer', 'quadratic'],
   instance: filter(
     record(
       { rows: table('n', 'd', real(-3, 3)), center: list('d', real(-3, 3)), start: list('d', real(-10, 10)) },
@@ -43,13 +43,7 @@ export const singularLeastSquares = scenario({
       minimum: 0,
       objective: shifted(sumOfSquares(rows, share), center),
       hessian: sumOfSquaresHessian(rows, share),
-      facts: {
-        convex: [],
-        smooth: [safelyAbove(largestCurvature(rows) / rows.length)],
-        pl: [smallestEigenvalueOf(rows)],
-        minimizer: [],
-        quadratic: [],
-      },
+      constants: { L: safelyAbove(largestCurvature(rows) / rows.length), mu: smallestEigenvalueOf(rows) },
     };
   },
 });

@@ -16,7 +16,7 @@ export const SPIRAL_MU = 0.0158;
 export const spiralValley = scenario({
   title: 'PL function with a spiral valley',
   formula: `f(x) = weight*r^2*(1 + ${SPIRAL.strength}*cos(theta + ${SPIRAL.turn}*log(r))), x = r*(cos(theta), sin(theta))`,
-  satisfies: 'smooth pl kl minimizer nearest-minimizer',
+  satisfies: ['smooth(L)', 'pl(mu)', 'kl(theta, g)', 'minimizer', 'nearest-minimizer'],
   instance: record({ weight: positive(0.1, 10), radius: positive(0.1, 10), phase: real(0.8, 2.6) }),
 
   build({ weight, radius, phase }) {
@@ -31,13 +31,12 @@ export const spiralValley = scenario({
       minimizer: [0, 0],
       minimum: 0,
       objective,
-      facts: {
-        smooth: [safelyAbove(SPIRAL_L * weight)],
-        pl: [mu],
+      constants: {
+        L: safelyAbove(SPIRAL_L * weight),
+        mu,
         // The KL inequality with the exponent 1/2 implies it for every larger exponent.
-        kl: [3 / 4, safelyBelow(Math.sqrt(2 * mu * level))],
-        minimizer: [],
-        'nearest-minimizer': [],
+        theta: 3 / 4,
+        g: safelyBelow(Math.sqrt(2 * mu * level)),
       },
     };
   },

@@ -14,7 +14,15 @@ const SINC_DEPTH = 0.2173;
 export const wavyComponents = scenario({
   title: 'Non-convex PL components, each in its own coordinate',
   formula: 'f_i(x) = weight*(x_i^2 + height*sin(x_i)^2)',
-  satisfies: 'finite-sum interpolation smooth@each pl@each minimizer component-minima nonnegative@each',
+  satisfies: [
+    'finite-sum(n)',
+    'interpolation',
+    'smooth(L)@each',
+    'pl(mu)@each',
+    'minimizer',
+    'component-minima(S)',
+    'nonnegative@each',
+  ],
   onlyFor: [['pl@each']],
   instance: record({ weight: positive(0.1, 10), height: real(0, 3), start: list('n', real(-5, 5)) }, { n: [1, 6] }),
 
@@ -22,15 +30,12 @@ export const wavyComponents = scenario({
     const zeros = start.map(() => 0);
     const pieces = start.map((_, i) => separable(waves(height), zeros.with(i, weight)));
     const slope = 1 - SINC_DEPTH * height;
-    const facts = {
-      'finite-sum': [start.length],
-      'nonnegative@each': [],
-      interpolation: [],
-      'smooth@each': [safelyAbove(2 * weight * (1 + height))],
-      'pl@each': [safelyBelow((2 * weight * slope * slope) / (1 + height))],
-      minimizer: [],
-      'component-minima': [0],
+    const constants = {
+      n: start.length,
+      L: safelyAbove(2 * weight * (1 + height)),
+      mu: safelyBelow((2 * weight * slope * slope) / (1 + height)),
+      S: 0,
     };
-    return { ...planted(pieces, { minimizer: zeros, start }, facts), componentMinimum: (A) => A.of(0) };
+    return { ...planted(pieces, { minimizer: zeros, start }, constants), componentMinimum: (A) => A.of(0) };
   },
 });

@@ -19,7 +19,7 @@ export const WAVY_GAMMA = 0.45;
 export const wavySquare = scenario({
   title: 'The PL function x^2 + 3 sin^2 x',
   formula: 'f(x) = weight*(x^2 + 3*sin(x)^2)',
-  satisfies: 'smooth pl minimizer nearest-minimizer nonnegative',
+  satisfies: ['smooth(L)', 'pl(mu)', 'minimizer', 'nearest-minimizer', 'nonnegative'],
   instance: record({ weight: positive(0.1, 10), start: real(-30, 30) }),
 
   build({ weight, start }) {
@@ -29,13 +29,7 @@ export const wavySquare = scenario({
       minimizer: [0],
       minimum: 0,
       objective: separable(link, [weight]),
-      facts: {
-        smooth: [8 * weight],
-        pl: [safelyBelow(WAVY_MU * weight)],
-        minimizer: [],
-        nonnegative: [],
-        'nearest-minimizer': [],
-      },
+      constants: { L: 8 * weight, mu: safelyBelow(WAVY_MU * weight) },
     };
   },
 });

@@ -11,7 +11,7 @@ import { WAVY_MU } from './wavy-square.js';
 export const wavyValley = scenario({
   title: 'Rotated sum of x^2 + 3 sin^2 x',
   formula: `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2), ${REFLECTION}`,
-  satisfies: 'smooth pl minimizer nearest-minimizer',
+  satisfies: ['smooth(L)', 'pl(mu)', 'minimizer', 'nearest-minimizer'],
   instance: filter(
     record(
       { weights: list('d', positive(0.2, 5)), normal: list('d', real(-1, 1)), start: list('d', real(-10, 10)) },
@@ -28,12 +28,7 @@ export const wavyValley = scenario({
       minimizer: weights.map(() => 0),
       minimum: 0,
       objective: rotated(separable(link, weights), normal),
-      facts: {
-        smooth: [8 * Math.max(...weights)],
-        pl: [safelyBelow(WAVY_MU * Math.min(...weights))],
-        minimizer: [],
-        'nearest-minimizer': [],
-      },
+      constants: { L: 8 * Math.max(...weights), mu: safelyBelow(WAVY_MU * Math.min(...weights)) },
     };
   },
 });

@@ -6,8 +6,7 @@
  * phi is not convex.
  */
 
-import type { Facts } from 'boundlab/functions';
-import type { HalfLine } from 'boundlab/internal';
+import type { Facts, HalfLine } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 import type { Family, Group } from './families.js';
 import { type Instance, splitRatio, unitLength } from './fields.js';

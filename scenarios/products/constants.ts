@@ -1,6 +1,6 @@
 /** Derives the properties of a product and their constants from the knots and curvatures of its piece. */
-import { type Facts, safelyAbove, safelyBelow } from 'boundlab/functions';
-import { type HalfLine, piecewiseQuadratic } from 'boundlab/internal';
+import { safelyAbove, safelyBelow } from 'boundlab/functions';
+import { type Facts, type HalfLine, piecewiseQuadratic } from 'boundlab/internal';
 import type { Coefficients } from './coefficients.js';
 import { average, countComponents, type Group } from './families.js';
 import { normBound } from './terms.js';
@@ -14,6 +14,22 @@ const largestCurvature = (sides: Sides): number =>
   Math.max(...sides.flatMap(({ curvatures }) => curvatures.map(Math.abs)));
 const isSmooth = (sides: Sides): boolean => sides.every(({ slope }) => slope === undefined);
 const isLipschitz = (sides: Sides): boolean => sides.every((side) => lastCurvature(side) === 0);
+
+/** No property of a product has more than one constant, so the constant can be named after it. */
+const symbolOf = (fact: string): string => fact.replace(/\W/g, '_');
+
+/** Returns the field `satisfies` of a product, such as `['convex', 'smooth(smooth_each)@each']`. */
+export const listAssumptions = (facts: Facts): string[] =>
+  Object.entries(facts).map(([fact, values]) =>
+    values.length > 0 ? fact.replace(/@|$/, `(${symbolOf(fact)})$&`) : fact,
+  );
+
+/** Returns the values of the symbols in {@link listAssumptions}. */
+export function nameConstants(facts: Facts): Record<string, number> {
+  const constants: Record<string, number> = {};
+  for (const fact in facts) if (facts[fact].length > 0) constants[symbolOf(fact)] = facts[fact][0];
+  return constants;
+}
 
 export function deriveFacts(coefficients: Coefficients): Facts {
   const { sides, spectrum, groups, term } = coefficients;

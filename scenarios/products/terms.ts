@@ -1,6 +1,6 @@
 /** The nonsmooth terms h of products, each with a slope s for which h(x) + s*x_1 has the minimum 0 at x*. */
-import { boxSet, type Facts, l1Norm, type Proximal, safelyAbove } from 'boundlab/functions';
-import { WHOLE_SPACE } from 'boundlab/internal';
+import { boxSet, l1Norm, type Proximal, safelyAbove } from 'boundlab/functions';
+import { type Facts, WHOLE_SPACE } from 'boundlab/internal';
 import { initialPoint } from '../large/sizes.js';
 import { type Instance, type Row, unitLength } from './fields.js';
 

@@ -34,7 +34,7 @@ function units({ slopes, variances, start }: Data, epsilon: number) {
     start,
     objective: mean(components),
     components,
-    constants: {
+    extraConstants: {
       spread: Math.max(...slopes.map((b) => Math.hypot(...b.map((bi, i) => bi / Math.sqrt(variances[i]))))),
       size: Math.hypot(...start),
     },
@@ -45,14 +45,14 @@ function units({ slopes, variances, start }: Data, epsilon: number) {
 export const normalizedLinearUnits = scenario({
   title: 'Normalized linear units',
   formula: 'f_i(x) = -<slopes_i, x>/sqrt(sum_j variances_j*x_j^2)',
-  satisfies: 'finite-sum scale-invariant@each sphere-smooth',
+  satisfies: ['finite-sum(n)', 'scale-invariant@each', 'sphere-smooth(L)'],
   instance: data,
   build(instance) {
     const { slopes, variances } = instance;
     const problem = units(instance, 0);
     // The cosine of the angle to a vector curves by at most 2/sqrt(3) < 1.16 on the unit sphere.
-    const L = (1.16 * problem.constants.spread * Math.max(...variances)) / Math.min(...variances);
-    return { ...problem, facts: { 'finite-sum': [slopes.length], 'scale-invariant@each': [], 'sphere-smooth': [L] } };
+    const L = (1.16 * problem.extraConstants.spread * Math.max(...variances)) / Math.min(...variances);
+    return { ...problem, constants: { n: slopes.length, L } };
   },
 });
 
@@ -60,7 +60,7 @@ export const normalizedLinearUnits = scenario({
 export const guardedLinearUnits = scenario({
   title: 'Normalized linear units, with 0.1 added to the variance',
   formula: 'f_i(x) = -<slopes_i, x>/sqrt(0.1 + sum_j variances_j*x_j^2)',
-  satisfies: 'finite-sum',
+  satisfies: ['finite-sum(n)'],
   instance: data,
-  build: (instance) => ({ ...units(instance, 0.1), facts: { 'finite-sum': [instance.slopes.length] } }),
+  build: (instance) => ({ ...units(instance, 0.1), constants: { n: instance.slopes.length } }),
 });

@@ -6,7 +6,7 @@ import { dot, roundedUp } from 'boundlab/internal';
 export const rayleighQuotient = scenario({
   title: 'Rayleigh quotient',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/|x|^2',
-  satisfies: 'scale-invariant sphere-smooth',
+  satisfies: ['scale-invariant', 'sphere-smooth(L)'],
   instance: filter(
     record({ spectrum: list('d', real(-3, 3)), start: list('d', real(-3, 3)) }, { d: [2, 6] }),
     'a start that is not 0',
@@ -34,13 +34,10 @@ export const rayleighQuotient = scenario({
           },
         };
       }),
-      constants: { size: Math.hypot(...start) },
+      extraConstants: { size: Math.hypot(...start) },
       // On a great circle of the unit sphere, f is a constant plus a*cos(2*angle), where a is at most half the range of
       // the spectrum. Its curvature is then at most 4*a.
-      facts: {
-        'scale-invariant': [],
-        'sphere-smooth': [roundedUp(2 * (Math.max(...spectrum) - Math.min(...spectrum)))],
-      },
+      constants: { L: roundedUp(2 * (Math.max(...spectrum) - Math.min(...spectrum))) },
     };
   },
 });

@@ -9,7 +9,7 @@ import { dot } from 'boundlab/internal';
 export const ballBarrier = scenario({
   title: 'Barrier of a ball',
   formula: 'f(x) = -scale*log(1 - |x|^2)',
-  satisfies: 'minimizer twice-differentiable self-concordant',
+  satisfies: ['minimizer', 'twice-differentiable', 'self-concordant(s)'],
   instance: filter(
     record({ scale: positive(0.1, 10), start: list('d', real(-1, 1)) }, { d: [1, 4] }),
     'a start inside the ball',
@@ -42,7 +42,7 @@ export const ballBarrier = scenario({
         const moved = x.map((xi, i) => A.mul(factor, A.sub(g[i], A.mul(along, xi))));
         moved.forEach((di, i) => (out[i] = di));
       },
-      facts: { minimizer: [], 'twice-differentiable': [], 'self-concordant': [scale] },
+      constants: { s: scale },
     };
   },
 });

@@ -9,7 +9,7 @@ import { regularizedStep, smallest } from 'boundlab/internal';
 export const cosineWaves = scenario({
   title: 'Waves with known curvature',
   formula: 'f(x) = sum_i weights_i*(1 - cos(x_i))',
-  satisfies: 'smooth minimizer hessian-lipschitz regularizable',
+  satisfies: ['smooth(L)', 'minimizer', 'hessian-lipschitz(M)', 'regularizable'],
   instance: record({ weights: list('d', positive(0.1, 10)), start: list('d', real(-6, 6)) }, { d: [1, 4] }),
 
   build({ weights, start }) {
@@ -32,12 +32,7 @@ export const cosineWaves = scenario({
           M,
           out,
         ),
-      facts: {
-        smooth: [Math.max(...weights)],
-        minimizer: [],
-        'hessian-lipschitz': [Math.max(...weights)],
-        regularizable: [],
-      },
+      constants: { L: Math.max(...weights), M: Math.max(...weights) },
     };
   },
 });

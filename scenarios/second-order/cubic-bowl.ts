@@ -10,7 +10,14 @@ import { pow } from 'boundlab/math';
 export const cubicBowl = scenario({
   title: 'Quadratic plus a cubic',
   formula: 'f(x) = sum_i (curvatures_i*x_i^2/2 + M*|x_i|^3/6)',
-  satisfies: 'strongly-convex minimizer hessian-lipschitz twice-differentiable regularizable sublevel-radius',
+  satisfies: [
+    'strongly-convex(mu)',
+    'minimizer',
+    'hessian-lipschitz(M)',
+    'twice-differentiable',
+    'regularizable',
+    'sublevel-radius(R)',
+  ],
   instance: record(
     { curvatures: list('d', positive(0.1, 10)), M: positive(0.1, 10), start: list('d', real(-2, 2)) },
     { d: [1, 4] },
@@ -30,14 +37,7 @@ export const cubicBowl = scenario({
           A,
           curvatures.map((mu, i) => A.add(A.of(mu), A.mul(A.of(M), A.abs(x[i])))),
         ),
-      facts: {
-        'strongly-convex': [Math.min(...curvatures)],
-        minimizer: [],
-        'hessian-lipschitz': [M],
-        'twice-differentiable': [],
-        regularizable: [],
-        'sublevel-radius': [radius(curvatures, M, start)],
-      },
+      constants: { mu: Math.min(...curvatures), M, R: radius(curvatures, M, start) },
     };
   },
 });

@@ -11,9 +11,16 @@ import { cubicSum, meanSquare } from 'boundlab/internal';
 export const cubicComponents = scenario({
   title: 'Quadratics plus cubics, with different minimizers',
   formula: 'f_i(x) = sum_j (curvatures_ij*x_j^2/2 + M_i*|x_j|^3/6) + <linearTerms_i - linearTerms_{i+1}, x>',
-  satisfies:
-    'finite-sum strongly-convex@each strongly-convex hessian-lipschitz@each hessian-lipschitz twice-differentiable ' +
-    'minimizer variance-at-minimizer',
+  satisfies: [
+    'finite-sum(n)',
+    'strongly-convex(mu)@each',
+    'strongly-convex(mu)',
+    'hessian-lipschitz(M)@each',
+    'hessian-lipschitz(M)',
+    'twice-differentiable',
+    'minimizer',
+    'variance-at-minimizer(sigma2)',
+  ],
   onlyFor: [
     ['finite-sum', 'hessian-lipschitz@each'],
     ['hessian-lipschitz', 'hessian-lipschitz@each'],
@@ -49,16 +56,7 @@ export const cubicComponents = scenario({
           );
         }
       },
-      facts: {
-        'finite-sum': [n],
-        'strongly-convex@each': [mu],
-        'strongly-convex': [mu],
-        'hessian-lipschitz@each': [Math.max(...M)],
-        'hessian-lipschitz': [Math.max(...M)],
-        'twice-differentiable': [],
-        minimizer: [],
-        'variance-at-minimizer': [safelyAbove(meanSquare(tilts))],
-      },
+      constants: { n, mu, M: Math.max(...M), sigma2: safelyAbove(meanSquare(tilts)) },
     };
   },
 });

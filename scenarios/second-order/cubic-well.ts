@@ -9,7 +9,7 @@ import { cubicSum, cubicSumNewton } from 'boundlab/internal';
 export const cubicWell = scenario({
   title: 'Quadratic minus a cubic',
   formula: 'f(x) = sum_i (curvatures_i*x_i^2/2 - M*|x_i|^3/6)',
-  satisfies: 'nondegenerate-minimizer hessian-lipschitz twice-differentiable',
+  satisfies: ['nondegenerate-minimizer(mu)', 'hessian-lipschitz(M)', 'twice-differentiable'],
   instance: record(
     { curvatures: list('d', positive(0.1, 10)), M: positive(0.1, 10), start: list('d', real(-1, 1)) },
     { d: [1, 4] },
@@ -22,11 +22,7 @@ export const cubicWell = scenario({
       minimizer: start.map(() => 0),
       objective: cubicSum(curvatures, -M),
       newton: cubicSumNewton(curvatures, -M),
-      facts: {
-        'nondegenerate-minimizer': [Math.min(...curvatures)],
-        'hessian-lipschitz': [M],
-        'twice-differentiable': [],
-      },
+      constants: { mu: Math.min(...curvatures), M },
     };
   },
 });

@@ -8,7 +8,7 @@ import { generic, positive, real, record } from 'boundlab/functions';
 export const holderHessian = scenario({
   title: 'Strongly convex with a second derivative that is not Lipschitz',
   formula: 'f(x) = mu*x^2/2 + |x|^(2 + p)/((1 + p)*(2 + p))',
-  satisfies: 'strongly-convex minimizer twice-differentiable',
+  satisfies: ['strongly-convex(mu)', 'minimizer', 'twice-differentiable'],
   instance: record({ mu: positive(0.1, 10), p: real(0.1, 0.9), start: real(-2, 2) }),
 
   build({ mu, p, start }) {
@@ -37,7 +37,7 @@ export const holderHessian = scenario({
       newton: (A, [x], [g], out) => {
         out[0] = A.div(g, A.add(A.of(mu), A.pow(A.abs(x), A.of(p))));
       },
-      facts: { 'strongly-convex': [mu], minimizer: [], 'twice-differentiable': [] },
+      constants: { mu },
     };
   },
 });

@@ -8,7 +8,7 @@ import { generic, list, positive, record } from 'boundlab/functions';
 export const logBarrier = scenario({
   title: 'Logarithmic barrier',
   formula: 'f(x) = scale*sum_i weights_i*(x_i - 1 - log(x_i))',
-  satisfies: 'minimizer twice-differentiable self-concordant',
+  satisfies: ['minimizer', 'twice-differentiable', 'self-concordant(s)'],
   instance: record(
     { scale: positive(0.1, 10), weights: list('d', positive(1, 5)), start: list('d', positive(0.05, 20)) },
     { d: [1, 4] },
@@ -30,7 +30,7 @@ export const logBarrier = scenario({
       }),
       newton: (A, x, g, out) =>
         x.forEach((xi, i) => (out[i] = A.div(A.mul(g[i], A.mul(xi, xi)), A.mul(A.of(scale), A.of(weights[i]))))),
-      facts: { minimizer: [], 'twice-differentiable': [], 'self-concordant': [scale] },
+      constants: { s: scale },
     };
   },
 });
@@ -39,7 +39,7 @@ export const logBarrier = scenario({
 export const nearBarrier = scenario({
   title: 'Logarithmic barrier, next to the boundary',
   formula: logBarrier.formula,
-  satisfies: logBarrier.satisfies.join(' '),
+  satisfies: logBarrier.satisfies,
   instance: record(
     { scale: positive(0.1, 10), weights: list('d', positive(1, 5)), start: list('d', positive(1e-20, 0.05)) },
     { d: [1, 2] },

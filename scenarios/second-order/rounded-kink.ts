@@ -9,7 +9,7 @@ import { factor, fraction, magnitude } from '../large/sizes.js';
 export const roundedKink = scenario({
   title: 'Absolute value with a cubic kink',
   formula: 'f(x) = M*(w*x^2/2 - |x|^3/6) for |x| <= w = width*D, and linear beyond',
-  satisfies: 'convex minimizer hessian-lipschitz sublevel-radius',
+  satisfies: ['convex', 'minimizer', 'hessian-lipschitz(M)', 'sublevel-radius(R)'],
   onlyFor: [['hessian-lipschitz']],
   experimentOnly: true,
   instance: record({ M: factor, D: magnitude, width: fraction }),
@@ -39,12 +39,7 @@ export const roundedKink = scenario({
       minimizer: [0],
       minimum: 0,
       objective,
-      facts: {
-        convex: [],
-        minimizer: [],
-        'hessian-lipschitz': [M],
-        'sublevel-radius': [length],
-      },
+      constants: { M, R: length },
     };
   },
 });

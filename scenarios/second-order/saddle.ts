@@ -8,7 +8,7 @@ import { diagonalQuadratic, list, real, record } from 'boundlab/functions';
 export const saddle = scenario({
   title: 'Indefinite quadratic',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
-  satisfies: 'smooth quadratic',
+  satisfies: ['smooth(L)', 'quadratic'],
   instance: record({ spectrum: list('d', real(-10, 10)), start: list('d', real(-10, 10)) }, { d: [1, 6] }),
 
   build({ spectrum, start }) {
@@ -19,7 +19,7 @@ export const saddle = scenario({
       minimum: 0,
       objective: diagonalQuadratic(spectrum),
       hessian: (A, v, out) => spectrum.forEach((lambda, i) => (out[i] = A.mul(A.of(lambda), v[i]))),
-      facts: { smooth: [Math.max(...spectrum.map(Math.abs))], quadratic: [] },
+      constants: { L: Math.max(...spectrum.map(Math.abs)) },
     };
   },
 });

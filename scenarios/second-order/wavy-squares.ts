@@ -22,7 +22,7 @@ import { WAVY_MU } from '../pl/wavy-square.js';
 export const wavySquares = scenario({
   title: 'Non-convex PL function with known curvature',
   formula: 'f(x) = sum_i weights_i*(x_i^2 + 3*sin(x_i)^2)',
-  satisfies: 'pl minimizer hessian-lipschitz regularizable',
+  satisfies: ['pl(mu)', 'minimizer', 'hessian-lipschitz(M)', 'regularizable'],
   onlyFor: [['pl'], ['regularizable']],
   instance: record({ weights: list('d', positive(0.1, 10)), start: list('d', real(-10, 10)) }, { d: [1, 3] }),
 
@@ -40,12 +40,7 @@ export const wavySquares = scenario({
       objective: separable(wavySquare, weights),
       leastCurvature: (A, x) => smallest(A, curvatures(A, x)),
       cubicStep: (A, x, g, M, out) => regularizedStep(A, curvatures(A, x), g, M, out),
-      facts: {
-        pl: [safelyBelow(WAVY_MU * Math.min(...weights))],
-        minimizer: [],
-        'hessian-lipschitz': [safelyAbove(12 * Math.max(...weights))],
-        regularizable: [],
-      },
+      constants: { mu: safelyBelow(WAVY_MU * Math.min(...weights)), M: safelyAbove(12 * Math.max(...weights)) },
     };
   },
 });

@@ -32,7 +32,15 @@ function radius(spectrum: readonly number[], normal: readonly number[], start: r
 export const coordinateQuadratic = scenario({
   title: 'Reflected quadratic with known curvatures along its coordinates',
   formula: `f(x) = sum_i spectrum_i*y_i^2/2, ${REFLECTION}`,
-  satisfies: 'strongly-convex smooth minimizer quadratic coordinates coordinate-smooth sublevel-radius',
+  satisfies: [
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'minimizer',
+    'quadratic',
+    'coordinates(d)',
+    'coordinate-smooth(Lmax, d)',
+    'sublevel-radius(R)',
+  ],
   instance: filter(
     record(
       {
@@ -54,14 +62,12 @@ export const coordinateQuadratic = scenario({
       minimizer: new Array<number>(dim).fill(0),
       minimum: 0,
       objective: rotated(diagonalQuadratic(spectrum), normal),
-      facts: {
-        'strongly-convex': [Math.min(...spectrum)],
-        smooth: [Math.max(...spectrum)],
-        minimizer: [],
-        quadratic: [],
-        coordinates: [dim],
-        'coordinate-smooth': [Math.max(...curvatures(spectrum, normal)), dim],
-        'sublevel-radius': [radius(spectrum, normal, start)],
+      constants: {
+        mu: Math.min(...spectrum),
+        L: Math.max(...spectrum),
+        d: dim,
+        Lmax: Math.max(...curvatures(spectrum, normal)),
+        R: radius(spectrum, normal, start),
       },
     };
   },

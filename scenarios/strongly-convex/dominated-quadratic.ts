@@ -8,7 +8,7 @@ import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functi
 export const dominatedQuadratic = scenario({
   title: 'Quadratic with one steepest direction',
   formula: 'f(x) = h/2*(x_1^2 + sum_i eigenvalueRatios_i*x_{i+1}^2)',
-  satisfies: 'dominant-curvature minimizer',
+  satisfies: ['dominant-curvature(h)', 'minimizer'],
   instance: record(
     {
       h: positive(0.1, 10),
@@ -27,7 +27,7 @@ export const dominatedQuadratic = scenario({
       minimizer: start.map(() => 0),
       minimum: 0,
       objective: diagonalQuadratic([h, ...eigenvalueRatios.map((ratio) => ratio * h)]),
-      facts: { 'dominant-curvature': [h], minimizer: [] },
+      constants: { h },
     };
   },
 });

@@ -24,7 +24,7 @@ import { LASSO_TERM } from '../formulas.js';
 export const elasticNet = scenario({
   title: 'Elastic net',
   formula: `f(x) = |rows*(x - c)|^2/2 + ridge/2*|x - c|^2 - weight*<s, x>, ${LASSO_TERM}`,
-  satisfies: 'strongly-convex smooth composite',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'composite'],
   instance: record(
     {
       rows: table('n', 'd', real(-3, 3)),
@@ -49,11 +49,7 @@ export const elasticNet = scenario({
       minimum: 0,
       objective: sum([shifted(sum([sumOfSquares(rows, 1), penalty]), solution), linear(slope)]),
       proximal: l1Norm(weight),
-      facts: {
-        'strongly-convex': [ridge],
-        smooth: [safelyAbove(ridge + largestCurvature(rows))],
-        composite: [],
-      },
+      constants: { mu: ridge, L: safelyAbove(ridge + largestCurvature(rows)) },
     };
   },
 });

@@ -3,7 +3,7 @@
 import { scenario } from 'boundlab';
 import { positive, record, safelyBelow, separable } from 'boundlab/functions';
 import { generatedAs, piecewiseQuadratic } from 'boundlab/internal';
-import { COMPONENTS, TILTED, WEIGHTED, withTilts, withWeights } from '../large/components.js';
+import { COMPONENTS, EXTRA_WEIGHT, TILTED, WEIGHTED, withTilts, withWeights } from '../large/components.js';
 import { alternatingPoint, dimension, weightsOf } from '../large/sizes.js';
 
 const FORMULA = 'f(x) = sum_j c_j*phi(x_j), c_j log-spaced in [2/kappa, 1], phi(u) = u^2/4 for u > 0, else u^2/2';
@@ -18,7 +18,7 @@ const phi = piecewiseQuadratic({ knots: [], curvatures: [1 / 2] }, { knots: [], 
 export const halfParabolas = scenario({
   title: 'Parabolas with unequal halves',
   formula: FORMULA,
-  satisfies: 'strongly-convex smooth minimizer',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   experimentOnly: true,
   instance: record(FIELDS),
 
@@ -30,7 +30,7 @@ export const halfParabolas = scenario({
       minimizer: weights.map(() => 0),
       minimum: 0,
       objective: separable(phi, weights),
-      facts: { 'strongly-convex': [safelyBelow(weights[d - 1] / 2)], smooth: [1], minimizer: [] },
+      constants: { mu: safelyBelow(weights[d - 1] / 2), L: 1 },
     };
   },
 });
@@ -39,8 +39,16 @@ export const halfParabolas = scenario({
 export const tiltedHalfParabolas = scenario({
   title: 'Parabolas with unequal halves, with tilted components',
   formula: `${TILTED}; ${FORMULA}`,
-  satisfies:
-    'strongly-convex smooth minimizer finite-sum strongly-convex@each smooth@each variance-at-minimizer dissimilarity',
+  satisfies: [
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'minimizer',
+    'finite-sum(n)',
+    'strongly-convex(mu)@each',
+    'smooth(Li)@each',
+    'variance-at-minimizer(sigma2)',
+    'dissimilarity(zeta2)',
+  ],
   experimentOnly: true,
   instance: record({ ...FIELDS, ...COMPONENTS }),
   build: (instance) => withTilts(halfParabolas.build(instance), instance),
@@ -50,8 +58,20 @@ export const tiltedHalfParabolas = scenario({
 export const weightedHalfParabolas = scenario({
   title: 'Parabolas with unequal halves, with weighted components',
   formula: `${WEIGHTED}; ${FORMULA}`,
-  satisfies: 'strongly-convex smooth minimizer finite-sum strongly-convex@each smooth@each variance-at-minimizer',
+  satisfies: [
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'minimizer',
+    'finite-sum(n)',
+    'strongly-convex(mui)@each',
+    'smooth(Li)@each',
+    'variance-at-minimizer(sigma2)',
+  ],
   experimentOnly: true,
   instance: record({ ...FIELDS, ...COMPONENTS }),
-  build: (instance) => withWeights(halfParabolas.build(instance), instance),
+  build(instance) {
+    const mean = halfParabolas.build(instance);
+    const constants = { ...mean.constants, mui: (1 - EXTRA_WEIGHT) * mean.constants.mu };
+    return withWeights({ ...mean, constants }, instance);
+  },
 });

@@ -10,7 +10,7 @@ import { pow } from 'boundlab/math';
 export const illConditionedQuadratic = scenario({
   title: 'Ill-conditioned quadratic',
   formula: 'f(x) = L/2*sum_i kappa^(-(i - 1)/(d - 1))*x_i^2',
-  satisfies: 'strongly-convex smooth minimizer diagonal-quadratic',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'diagonal-quadratic'],
   instance: record({
     d: count(2, 8),
     L: positive(0.1, 10),
@@ -28,12 +28,7 @@ export const illConditionedQuadratic = scenario({
       objective: diagonalQuadratic(spectrum),
       hessian: (A, v, out) => spectrum.forEach((lambda, i) => (out[i] = A.mul(A.of(lambda), v[i]))),
       newton: (A, _x, g, out) => spectrum.forEach((lambda, i) => (out[i] = A.div(g[i], A.of(lambda)))),
-      facts: {
-        'strongly-convex': [Math.min(...spectrum)],
-        smooth: [Math.max(...spectrum)],
-        minimizer: [],
-        'diagonal-quadratic': [],
-      },
+      constants: { mu: Math.min(...spectrum), L: Math.max(...spectrum) },
     };
   },
 });

@@ -11,7 +11,7 @@ import { threeSlopes } from 'boundlab/internal';
 export const lessard = scenario({
   title: 'Piecewise quadratic with three slopes',
   formula: "f(0) = f'(0) = 0, f''(x) = mu for kink < x < 2*kink, else 25*mu",
-  satisfies: 'strongly-convex smooth minimizer three-slopes',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'three-slopes(s)'],
   instance: record({ mu: positive(0.1, 10), kink: positive(0.1, 10), start: real(0, 4) }),
 
   build({ mu, kink, start }) {
@@ -22,7 +22,7 @@ export const lessard = scenario({
       minimizer: [0],
       minimum: 0,
       objective: threeSlopes(L, mu, kink),
-      facts: { 'strongly-convex': [mu], smooth: [L], minimizer: [], 'three-slopes': [kink] },
+      constants: { mu, L, s: kink },
     };
   },
 });

@@ -9,7 +9,7 @@ import { halfSquare } from 'boundlab/internal';
 export const lopsidedSquare = scenario({
   title: 'Parabolas that are flatter on one side',
   formula: 'f(x) = curvature/2*sum_i (max(x_i, 0)^2 + min(low, 1)*min(x_i, 0)^2)',
-  satisfies: 'strongly-convex smooth minimizer',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   instance: record(
     { curvature: positive(0.1, 10), low: positive(0.05, 1), start: list('d', real(-5, 5)) },
     { d: [1, 3] },
@@ -32,7 +32,7 @@ export const lopsidedSquare = scenario({
           start.map(() => flat),
         ),
       ]),
-      facts: { 'strongly-convex': [flat], smooth: [curvature], minimizer: [] },
+      constants: { mu: flat, L: curvature },
     };
   },
 });

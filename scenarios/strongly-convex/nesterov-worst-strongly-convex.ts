@@ -15,7 +15,7 @@ export const nesterovWorstStronglyConvex = scenario({
   formula:
     'f(x) = mu*(kappa - 1)/8*(y_1^2 + sum_{i<d} (y_i - y_{i+1})^2 + (1 - q)*y_d^2) + mu/2*|y|^2, ' +
     'y_i = x_i - q^i, q = (sqrt(kappa) - 1)/(sqrt(kappa) + 1)',
-  satisfies: 'strongly-convex smooth minimizer quadratic nesterov-worst-strongly-convex',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'quadratic', 'nesterov-worst-strongly-convex(L, mu)'],
   instance: record({ d: matrixOrder(2, 12), mu: positive(0.1, 10), kappa: positive(2, 100) }),
 
   build({ d, mu, kappa }) {
@@ -31,13 +31,7 @@ export const nesterovWorstStronglyConvex = scenario({
       minimizer,
       minimum: 0,
       objective: quadraticForm(matrix, minimizer),
-      facts: {
-        'strongly-convex': [mu],
-        smooth: [L],
-        minimizer: [],
-        quadratic: [],
-        'nesterov-worst-strongly-convex': [L, mu],
-      },
+      constants: { mu, L },
     };
   },
 });

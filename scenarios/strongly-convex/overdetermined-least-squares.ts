@@ -24,7 +24,7 @@ const smallestEigenvalueOf = (rows: readonly number[][]): number => safelyBelow(
 export const overdeterminedLeastSquares = scenario({
   title: 'Overdetermined least squares',
   formula: 'f(x) = residual + mean_i <rows_i, x - center>^2/2',
-  satisfies: 'strongly-convex smooth minimizer quadratic',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'quadratic'],
   instance: filter(
     record(
       {
@@ -48,12 +48,7 @@ export const overdeterminedLeastSquares = scenario({
       minimum: residual,
       objective: sum([shifted(sumOfSquares(rows, share), center), constant(center.length, residual)]),
       hessian: sumOfSquaresHessian(rows, share),
-      facts: {
-        'strongly-convex': [smallestEigenvalueOf(rows)],
-        smooth: [safelyAbove(largestCurvature(rows) / rows.length)],
-        minimizer: [],
-        quadratic: [],
-      },
+      constants: { mu: smallestEigenvalueOf(rows), L: safelyAbove(largestCurvature(rows) / rows.length) },
     };
   },
 });

@@ -21,7 +21,7 @@ import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 export const plantedRegularizedLogistic = scenario({
   title: 'Ridge-regularized logistic regression',
   formula: `f(x) = ridge/2*|x - center|^2 + mean_i l(margins_i, <rows_i, x - center>), ${LOGISTIC_DIVERGENCE}`,
-  satisfies: 'strongly-convex smooth minimizer coordinates',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'coordinates(d)'],
   instance: record(
     {
       rows: table('n', 'd', real(-3, 3)),
@@ -44,12 +44,7 @@ export const plantedRegularizedLogistic = scenario({
       minimizer: center,
       minimum: 0,
       objective: shifted(sum([loss, penalty]), center),
-      facts: {
-        'strongly-convex': [ridge],
-        smooth: [safelyAbove(ridge + largestCurvature(rows, share))],
-        minimizer: [],
-        coordinates: [center.length],
-      },
+      constants: { mu: ridge, L: safelyAbove(ridge + largestCurvature(rows, share)), d: center.length },
     };
   },
 });

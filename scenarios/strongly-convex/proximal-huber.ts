@@ -18,7 +18,15 @@ const SHAPE = { mu: positive(0.01, 10), kink: positive(0.01, 10) };
 export const huberOnBox = scenario({
   title: 'Huber function plus ridge on a box, with the minimizer in a corner',
   formula: `f(x) = sum_i (mu*x_i^2/2 + huber(x_i, kink) + slope_i*x_i) for 0 <= x_i <= side, ${HUBER}`,
-  satisfies: 'strongly-convex smooth constrained box bounded-set feasible-radius linearly-minimizable',
+  satisfies: [
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'constrained',
+    'box(Dinf)',
+    'bounded-set(diam)',
+    'feasible-radius(R)',
+    'linearly-minimizable',
+  ],
   supplements: 'constrained',
   instance: record(
     { ...SHAPE, side: positive(0.1, 10), slope: list('d', real(0, 20)), start: list('d', real(0, 1)) },
@@ -35,15 +43,7 @@ export const huberOnBox = scenario({
       objective: sum([twoCurvatures(constant(1), mu, kink), linear(slope)]),
       proximal: boxSet(constant(0), constant(side)),
       linearMinimizer: boxCorner(constant(0), constant(side)),
-      facts: {
-        'strongly-convex': [mu],
-        smooth: [safelyAbove(1 + mu)],
-        constrained: [],
-        box: [side],
-        'bounded-set': [diameter],
-        'feasible-radius': [diameter],
-        'linearly-minimizable': [],
-      },
+      constants: { mu, L: safelyAbove(1 + mu), Dinf: side, diam: diameter, R: diameter },
     };
   },
 });
@@ -52,7 +52,7 @@ export const huberOnBox = scenario({
 export const proximableHuber = scenario({
   title: 'Huber function plus ridge, with its proximal operator',
   formula: `f(x) = sum_i (mu*x_i^2/2 + huber(x_i, kink)), ${HUBER}`,
-  satisfies: 'strongly-convex smooth minimizer proximable',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'proximable'],
   supplements: 'proximable',
   instance: record({ ...SHAPE, start: list('d', real(-10, 10)) }, { d: [1, 3] }),
   build: ({ mu, kink, start }) => ({
@@ -73,6 +73,6 @@ export const proximableHuber = scenario({
       for (const [i, entry] of Array.from(x).entries())
         out[i] = A.div(A.sub(entry, A.mul(step, slope(A.div(entry, A.add(ridge, step))))), ridge);
     },
-    facts: { 'strongly-convex': [mu], smooth: [safelyAbove(1 + mu)], minimizer: [], proximable: [] },
+    constants: { mu, L: safelyAbove(1 + mu) },
   }),
 });

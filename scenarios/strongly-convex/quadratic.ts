@@ -12,8 +12,18 @@ import { decay, separableFlow } from 'boundlab/internal';
 export const quadratic = scenario({
   title: 'Diagonal quadratic',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
-  satisfies:
-    'strongly-convex smooth minimizer diagonal-quadratic distinct-curvatures proximable flowing coordinates twice-differentiable nonnegative',
+  satisfies: [
+    'strongly-convex(mu)',
+    'smooth(L)',
+    'minimizer',
+    'diagonal-quadratic',
+    'distinct-curvatures(m)',
+    'proximable',
+    'flowing',
+    'coordinates(d)',
+    'twice-differentiable',
+    'nonnegative',
+  ],
   instance: record({ spectrum: list('d', positive(0.05, 20)), start: list('d', real(-10, 10)) }, { d: [1, 8] }),
 
   build({ spectrum, start }) {
@@ -28,18 +38,7 @@ export const quadratic = scenario({
       proximalPoint: (A, x, step, out) =>
         spectrum.forEach((lambda, i) => (out[i] = A.div(x[i], A.add(A.of(1), A.mul(step, A.of(lambda)))))),
       flow: separableFlow(spectrum.map(decay)),
-      facts: {
-        'strongly-convex': [Math.min(...spectrum)],
-        smooth: [Math.max(...spectrum)],
-        minimizer: [],
-        nonnegative: [],
-        'diagonal-quadratic': [],
-        'distinct-curvatures': [new Set(spectrum).size],
-        proximable: [],
-        flowing: [],
-        'twice-differentiable': [],
-        coordinates: [spectrum.length],
-      },
+      constants: { mu: Math.min(...spectrum), L: Math.max(...spectrum), m: new Set(spectrum).size, d: spectrum.length },
     };
   },
 });

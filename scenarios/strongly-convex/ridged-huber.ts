@@ -9,7 +9,7 @@ import { HUBER } from '../formulas.js';
 export const ridgedHuber = scenario({
   title: 'Huber function plus ridge',
   formula: `f(x) = mu*x^2/2 + (L - mu)*huber(x, kink), ${HUBER}`,
-  satisfies: 'strongly-convex smooth minimizer',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   instance: record({ L: positive(1, 10), mu: positive(0.05, 1), kink: positive(0.01, 10), start: real(-10, 10) }),
 
   // The weight L - mu is decreased slightly, so that its rounding cannot make the curvature exceed L.
@@ -19,6 +19,6 @@ export const ridgedHuber = scenario({
     minimizer: [0],
     minimum: 0,
     objective: sum([diagonalQuadratic([mu]), separable(huberLink(kink), [(L - mu) * (1 - 2 * Number.EPSILON)])]),
-    facts: { 'strongly-convex': [mu], smooth: [L], minimizer: [] },
+    constants: { mu, L },
   }),
 });

@@ -20,7 +20,7 @@ import { reflect } from 'boundlab/internal';
 export const rotatedQuadratic = scenario({
   title: 'Rotated quadratic',
   formula: 'f(x) = sum_i spectrum_i*y_i^2/2, y = H(first)*H(second)*(x - center), H(v) = I - 2*v*v^T/|v|^2',
-  satisfies: 'strongly-convex smooth minimizer quadratic',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'quadratic'],
   instance: filter(
     record(
       {
@@ -58,12 +58,7 @@ export const rotatedQuadratic = scenario({
       objective: shifted(rotated(rotated(diagonalQuadratic(spectrum), first), second), center),
       hessian: inEigenbasis((A, lambda, y) => A.mul(lambda, y)),
       newton: (A, _x, g, out) => inverse(A, g, out),
-      facts: {
-        'strongly-convex': [Math.min(...spectrum)],
-        smooth: [Math.max(...spectrum)],
-        minimizer: [],
-        quadratic: [],
-      },
+      constants: { mu: Math.min(...spectrum), L: Math.max(...spectrum) },
     };
   },
 });

@@ -20,7 +20,7 @@ import { LASSO_TERM } from '../formulas.js';
 export const separableLasso = scenario({
   title: 'Separable lasso',
   formula: `f(x) = sum_i spectrum_i*(x_i - c_i)^2/2 - weight*<s, x>, ${LASSO_TERM}`,
-  satisfies: 'strongly-convex smooth composite splittable',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'composite', 'splittable'],
   instance: record(
     {
       spectrum: list('d', positive(0.05, 20)),
@@ -55,12 +55,7 @@ export const separableLasso = scenario({
         },
         B: { resolvent: proximal.prox },
       },
-      facts: {
-        'strongly-convex': [Math.min(...spectrum)],
-        smooth: [Math.max(...spectrum)],
-        composite: [],
-        splittable: [],
-      },
+      constants: { mu: Math.min(...spectrum), L: Math.max(...spectrum) },
     };
   },
 });

@@ -5,7 +5,7 @@ import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functi
 export const settledQuadratic = scenario({
   title: 'Quadratic, started next to its minimizer',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/2',
-  satisfies: 'strongly-convex smooth minimizer',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   instance: record({ spectrum: list('d', positive(0.5, 2)), start: list('d', real(-0.01, 0.01)) }, { d: [1, 3] }),
 
   build: ({ spectrum, start }) => ({
@@ -14,6 +14,6 @@ export const settledQuadratic = scenario({
     minimizer: spectrum.map(() => 0),
     minimum: 0,
     objective: diagonalQuadratic(spectrum),
-    facts: { 'strongly-convex': [Math.min(...spectrum)], smooth: [Math.max(...spectrum)], minimizer: [] },
+    constants: { mu: Math.min(...spectrum), L: Math.max(...spectrum) },
   }),
 });

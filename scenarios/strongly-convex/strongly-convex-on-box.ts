@@ -20,7 +20,15 @@ import { roundedUp } from 'boundlab/internal';
 export const stronglyConvexOnBox = scenario({
   title: 'Strongly convex with a kink, on a box',
   formula: 'f(x) = sum_i (mu*x_i^2/2 + kink*|x_i| + asymmetry*kink*x_i) for |x_i| <= radius',
-  satisfies: 'strongly-convex lipschitz@set constrained box bounded-set feasible-radius minimizer',
+  satisfies: [
+    'strongly-convex(mu)',
+    'lipschitz(G)@set',
+    'constrained',
+    'box(Dinf)',
+    'bounded-set(diam)',
+    'feasible-radius(R)',
+    'minimizer',
+  ],
   instance: record(
     {
       mu: positive(0.1, 10),
@@ -47,14 +55,12 @@ export const stronglyConvexOnBox = scenario({
         [1, kink, 1],
       ),
       proximal: boxSet(all(-radius), all(radius)),
-      facts: {
-        'strongly-convex': [mu],
-        'lipschitz@set': [roundedUp(mu * radius + kink * (1 + Math.abs(asymmetry))) * root],
-        constrained: [],
-        box: [2 * radius],
-        'bounded-set': [2 * radius * root],
-        'feasible-radius': [radius * root],
-        minimizer: [],
+      constants: {
+        mu,
+        G: roundedUp(mu * radius + kink * (1 + Math.abs(asymmetry))) * root,
+        Dinf: 2 * radius,
+        diam: 2 * radius * root,
+        R: radius * root,
       },
     };
   },

@@ -19,7 +19,7 @@ import { lengthOf, absoluteQuadratic as link } from 'boundlab/internal';
 export const absoluteQuadratic = scenario({
   title: 'Absolute value of a quadratic, on a box',
   formula: 'f(x) = sum_i weights_i*|x_i^2 - root^2| for |x_i| <= boxRatio*root',
-  satisfies: 'weakly-convex lipschitz@set constrained proximable',
+  satisfies: ['weakly-convex(rho)', 'lipschitz(G)@set', 'constrained', 'proximable'],
   instance: record(
     {
       weights: list('d', positive(0.1, 5)),
@@ -47,12 +47,7 @@ export const absoluteQuadratic = scenario({
         weights.forEach((weight, i) => {
           out[i] = proximal(A, x[i], A.mul(A.of(2 * weight), step), A.of(root), A.of(side));
         }),
-      facts: {
-        'weakly-convex': [2 * Math.max(...weights)],
-        'lipschitz@set': [safelyAbove(2 * side * lengthOf(weights))],
-        constrained: [],
-        proximable: [],
-      },
+      constants: { rho: 2 * Math.max(...weights), G: safelyAbove(2 * side * lengthOf(weights)) },
     };
   },
 });

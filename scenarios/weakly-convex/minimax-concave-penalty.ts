@@ -21,7 +21,7 @@ import { lengthOf, minimaxConcave, penaltyFlow, separableFlow } from 'boundlab/i
 export const minimaxConcavePenalty = scenario({
   title: 'Minimax concave penalty',
   formula: 'f(x) = sum_i weights_i*(u_i - u_i^2/(2*width)), u_i = min(|x_i|, width)',
-  satisfies: 'weakly-convex lipschitz minimizer constrained proximable flowing',
+  satisfies: ['weakly-convex(rho)', 'lipschitz(G)', 'minimizer', 'constrained', 'proximable', 'flowing'],
   instance: record(
     { weights: list('d', positive(0.1, 5)), width: positive(0.1, 5), start: list('d', real(-6, 6)) },
     { d: [1, 4] },
@@ -42,14 +42,7 @@ export const minimaxConcavePenalty = scenario({
       proximalPoint: (A, x, step, out) =>
         weights.forEach((weight, i) => (out[i] = firmThreshold(A, x[i], A.mul(A.of(weight), step), A.of(width)))),
       flow: separableFlow(weights.map((weight) => penaltyFlow(weight, width))),
-      facts: {
-        'weakly-convex': [safelyAbove(Math.max(...weights) / width)],
-        lipschitz: [lengthOf(weights)],
-        minimizer: [],
-        constrained: [],
-        proximable: [],
-        flowing: [],
-      },
+      constants: { rho: safelyAbove(Math.max(...weights) / width), G: lengthOf(weights) },
     };
   },
 });

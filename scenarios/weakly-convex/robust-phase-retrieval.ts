@@ -14,7 +14,7 @@ const SIDE = 3;
 export const robustPhaseRetrieval = scenario({
   title: 'Robust phase retrieval',
   formula: `f(x) = mean_i |<rows_i, x>^2 - <rows_i, signal>^2| for |x_j| <= ${SIDE}`,
-  satisfies: 'weakly-convex lipschitz@set constrained',
+  satisfies: ['weakly-convex(rho)', 'lipschitz(G)@set', 'constrained'],
   instance: filter(
     record(
       {
@@ -47,11 +47,7 @@ export const robustPhaseRetrieval = scenario({
         ends.map((end) => -end),
         ends,
       ),
-      facts: {
-        'weakly-convex': [safelyAbove(rho)],
-        'lipschitz@set': [safelyAbove(2 * Math.sqrt(signal.length) * SIDE * squares)],
-        constrained: [],
-      },
+      constants: { rho: safelyAbove(rho), G: safelyAbove(2 * Math.sqrt(signal.length) * SIDE * squares) },
     };
   },
 });

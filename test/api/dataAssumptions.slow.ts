@@ -16,8 +16,8 @@ const CUBIC = ['hessian-lipschitz', 'regularizable'];
 const OF_ROWS = ['dissimilarity', 'component-minima'];
 const ALL = [...NEWTON, ...CUBIC, 'sublevel-radius', ...OF_ROWS];
 
-function violationsOf({ library, instance }: ProblemParts, problem: BuiltProblem, satisfies: string[]) {
-  const audited = { ...library.scenarios[instance.objective!.scenario], satisfies, build: () => problem };
+function violationsOf({ library, instance }: ProblemParts, problem: BuiltProblem, properties: string[]) {
+  const audited = { ...library.scenarios[instance.objective!.scenario], properties, build: () => problem };
   const { properties } = auditScenario('audited', { ...library, scenarios: { audited } }, { instances: 1 });
   return properties.filter(({ verdict }) => verdict !== 'holds');
 }

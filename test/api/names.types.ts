@@ -11,6 +11,7 @@ import {
   bestRate,
   bound,
   check,
+  custom,
   method,
   noise,
   Problem,
@@ -149,16 +150,19 @@ problems(['sperical(c)'], { assumptions: { spherical } });
 
 const family = { title: 'Parabola', instance: record({ L: positive(0.1, 10) }) };
 const parabola = { dim: 1, start: [1], objective: diagonalQuadratic([1]) };
-scenario({ ...family, satisfies: 'convex smooth@each', build: ({ L }) => ({ ...parabola, facts: { smooth: [L] } }) });
-scenario({ ...family, satisfies: 'spherical', build: ({ L }) => ({ ...parabola, facts: { spherical: [L] } }) });
-scenario({ ...family, satisfies: computed, build: ({ L }) => ({ ...parabola, facts: { [computed]: [L] } }) });
-noise({ ...family, satisfies: 'unbiased', build: () => ({ facts: { unbiased: [] } }) });
+scenario({ ...family, satisfies: ['convex', 'smooth(L)@each'], build: ({ L }) => ({ ...parabola, constants: { L } }) });
+scenario({ ...family, satisfies: ['smooth(1)'], build: () => parabola });
+scenario({ ...family, satisfies: [custom('spherical(c)')], build: () => ({ ...parabola, constants: { c: 1 } }) });
+scenario({ ...family, satisfies: [computed], build: ({ L }) => ({ ...parabola, constants: { [computed]: L } }) });
+noise({ ...family, satisfies: ['unbiased'], build: () => ({}) });
 // @ts-expect-error
-scenario({ ...family, satisfies: 'convex smoth', build: ({ L }) => ({ ...parabola, facts: { smooth: [L] } }) });
+scenario({ ...family, satisfies: ['convex', 'smoth(L)'], build: ({ L }) => ({ ...parabola, constants: { L } }) });
 // @ts-expect-error
-scenario({ ...family, satisfies: 'convex smooth', build: ({ L }) => ({ ...parabola, facts: { smoth: [L] } }) });
+scenario({ ...family, satisfies: ['smooth(L)'], build: ({ L }) => ({ ...parabola, constants: { M: L } }) });
 // @ts-expect-error
-noise({ ...family, satisfies: 'unbiassed', build: () => ({ facts: { unbiased: [] } }) });
+scenario({ ...family, satisfies: 'convex', build: () => parabola });
+// @ts-expect-error
+noise({ ...family, satisfies: ['unbiassed'], build: () => ({}) });
 
 // Constants
 problems(['convex', 'lipschitz(G)', 'minimizer']).map(({ G, D, start }) => G * D * start[0]);

@@ -3,15 +3,8 @@
 import { expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
 import { buildPart } from '../../src/engines/reproduce/problem/parts.js';
-import {
-  type DataProblemOptions,
-  type Noise,
-  Problem,
-  reproduce,
-  run,
-  type ScenarioProblem,
-  theorem,
-} from '../../src/index.js';
+import { type DataProblemOptions, type Noise, Problem, reproduce, run, theorem } from '../../src/index.js';
+import type { ProblemWithFacts } from '../../src/internal.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
 import { expectClose } from '../support/expectClose.js';
 import reference from './networkReference.json' with { type: 'json' };
@@ -54,11 +47,11 @@ it.each([
   [[0, 0, 0, 1], 1.5],
 ])('multiplies the constants by the largest weight in the split %j', (split, weight) => {
   const { constants, parts, start, value } = small({ split, noise: { batch: 8 } });
-  const { Ginf } = buildPart<Noise>(parts, 'noise')!.constants!;
+  const { Ginf } = buildPart<Noise>(parts, 'noise')!.extraConstants!;
   const expected = { L: 6, Lmax: 6 * weight, zeta2: 16 * weight ** 2, sigma2: 2 * weight ** 2 };
   for (const [name, constant] of Object.entries(expected)) expectClose(constants[name], constant, { scale: constant });
   expectClose(Ginf, 2 * weight, { scale: 1 });
-  const { components } = buildPart<ScenarioProblem>(parts, 'objective')!;
+  const { components } = buildPart<ProblemWithFacts>(parts, 'objective')!;
   const losses = components!.map((component) => component.float64(plainKernels).value(Float64Array.from(start)));
   expectClose(losses.reduce((a, b) => a + b) / losses.length, value(start), { scale: 1 });
 });

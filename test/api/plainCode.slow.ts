@@ -85,7 +85,7 @@ describe('a solver', () => {
 describe('the option scenarios', () => {
   const mine = scenario({
     title: 'Parabola',
-    satisfies: 'strongly-convex smooth minimizer',
+    satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
     instance: record({ L: positive(0.1, 10) }),
     build: ({ L }) => ({
       dim: 1,
@@ -93,7 +93,7 @@ describe('the option scenarios', () => {
       minimizer: [0],
       minimum: 0,
       objective: diagonalQuadratic([L]),
-      facts: { 'strongly-convex': [L], smooth: [L], minimizer: [] },
+      constants: { mu: L, L },
     }),
   });
 

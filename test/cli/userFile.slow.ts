@@ -184,7 +184,7 @@ import { scenario } from 'boundlab';
 import { list, positive, real, record, diagonalQuadratic } from 'boundlab/functions';
 export const steepValley = scenario({
   title: 'steep',
-  satisfies: 'strongly-convex smooth minimizer quadratic',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'quadratic'],
   instance: record({ curvature: positive(0.1, 10), start: list('d', real(-5, 5)) }, { d: [2, 2] }),
   build: ({ curvature, start }) => ({
     dim: 2,
@@ -192,11 +192,11 @@ export const steepValley = scenario({
     minimizer: [0, 0],
     minimum: 0,
     objective: diagonalQuadratic([curvature, curvature / 10]),
-    facts: { 'strongly-convex': [curvature / 10], smooth: [curvature], minimizer: [], quadratic: [] },
+    constants: { mu: curvature / 10, L: curvature },
   }),
 });
 `;
-const LIE = SCENARIO.replace('smooth: [curvature]', 'smooth: [curvature / 10]');
+const LIE = SCENARIO.replace('L: curvature', 'L: curvature / 10');
 
 describe('a scenario in a file', () => {
   it('is validated, and used to test the theorems that are named with it', { tags: 'release' }, async () => {
@@ -210,6 +210,9 @@ describe('a scenario in a file', () => {
   });
 
   it.each([
+    ['smooth(L)', 'smoth(L)', 'unknown assumption "smoth"'],
+    ["'smooth(L)'", "'smooth'", '"smooth" has too few constants'],
+    ["'minimizer'", "'minimizer(L)'", '"minimizer(L)" has too many constants'],
     ['dim: 2', 'dim: 3', 'dim is 3, but the objective has dimension 2'],
     ['    start,', '    start: [1],', 'start: error: expected a list of length 2, got length 1'],
     ['minimizer: [0, 0]', 'minimizer: [0]', 'minimizer: error: expected a list of length 2, got length 1'],

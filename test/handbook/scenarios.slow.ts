@@ -31,7 +31,7 @@ describe.each(Object.keys(library.scenarios))('scenario %s', (name) => {
   it('has facts for every property it claims, and no other', () => {
     for (const instance of instances) {
       const { facts } = buildAlone(scenario, instance)[fieldOf(scenario.axis)]!;
-      expect(Object.keys(facts).sort()).toEqual([...scenario.satisfies].sort());
+      expect(Object.keys(facts).sort()).toEqual([...scenario.properties].sort());
     }
   });
 

@@ -66,12 +66,12 @@ it('removes at least the declared fraction of the consensus error, on any connec
     alpha,
     (chords, m, factor) => {
       const path = tabulate(7, (i) => [i, i + 1] as const);
-      const { weights, matchings, facts } = withRandomMatchings(
+      const { weights, matchings, constants } = withRandomMatchings(
         metropolis(8, [...path, ...chords.filter(([i, j]) => i !== j)]),
         m,
         factor,
       );
-      const [p] = facts['expected-mixing'];
+      const { p } = constants!;
       const square = expectedSquare(weights, matchings!).sub(1 / 8);
       expect(Math.max(...eigenvalues(square.to2DArray()))).toBeLessThanOrEqual(1 - p);
     },

@@ -8,7 +8,7 @@ import { BATCH_SIZE, dataProblem, population } from '../../src/engines/reproduce
 import { miniBatches } from '../../src/engines/reproduce/miniBatches.js';
 import { addScaled, mean, norm, tabulate } from '../../src/math.js';
 import { diagonalQuadratic } from '../../src/model/problems/functions/diagonalQuadratic.js';
-import { boundedFacts, unbiasedFacts } from '../../src/model/problems/functions/noiseFacts.js';
+import { normBounds, varianceBounds } from '../../src/model/problems/functions/noiseFacts.js';
 import type { Network, Noise, Problem } from '../../src/model/problems/problem.js';
 import { enumeratePaths } from '../../src/model/simulation/enumerate.js';
 import { plainKernels } from '../../src/numerics/kernels.js';
@@ -44,9 +44,9 @@ describe('noise', () => {
   });
 
   it('adds to a gradient of norm 3', () => {
-    expect(unbiasedFacts(problem, 16)['bounded-second-moment']).toEqual([about(5)]);
-    expect(boundedFacts(problem, 4)['surely-bounded-gradient']).toEqual([about(7)]);
-    expect(build('rademacher', { B: Math.sqrt(12) }).constants).toEqual({ Ginf: about(5) });
+    expect(varianceBounds(problem, 16).G).toEqual(about(5));
+    expect(normBounds(problem, 4).Gmax).toEqual(about(7));
+    expect(build('rademacher', { B: Math.sqrt(12) }).extraConstants).toEqual({ Ginf: about(5) });
     expect(build('constant-bias', { bias: Math.sqrt(3) }).facts['bounded-second-moment']).toEqual([about(6)]);
   });
 

@@ -45,17 +45,17 @@ describe.each(Object.entries(families))('%s', (_name, scenario) => {
   });
 
   it('declares the eigenvalues of W - 11^T/n, rounded up', () => {
-    for (const { nodes, weights, facts, constants } of drawn(scenario)) {
+    for (const { nodes, weights, facts, extraConstants } of drawn(scenario)) {
       const [rho] = facts.mixing;
       const centered = weights.map((row) => row.map((w) => w - 1 / nodes));
       const moduli = realEigenvalues(centered).map(Math.abs);
       expectClose(rho, Math.max(...moduli), { scale: 1, ulps: 64 * nodes });
       expect(rho).toBeLessThan(1);
-      expectClose(Math.max(Math.abs(constants!.lambda2), Math.abs(constants!.lambdaMin)), rho, {
+      expectClose(Math.max(Math.abs(extraConstants!.lambda2), Math.abs(extraConstants!.lambdaMin)), rho, {
         scale: 1,
         ulps: 64 * nodes,
       });
-      expect(constants!.n).toBe(nodes);
+      expect(extraConstants!.n).toBe(nodes);
     }
   });
 

@@ -35,7 +35,7 @@ describe('a product', () => {
     for (const [name, product] of Object.entries(products)) {
       const { start, minimizer, facts } = product.build({ ...sample(product.instance, 1), D: 0 });
       expect(start, name).toEqual(minimizer);
-      expect(Object.keys(facts), name).toEqual(product.satisfies);
+      expect(Object.keys(facts), name).toEqual(product.properties);
       expect(Object.values(facts).flat().every(Number.isFinite), name).toBe(true);
     }
   });

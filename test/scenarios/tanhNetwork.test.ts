@@ -49,7 +49,7 @@ it.each([
 ])('stays within its constants with %i units and c = %d', (width, c) => {
   const outer = new Array<number>(width).fill(0);
   const problem = tanhNetwork.build({ rows: ROWS, c, outer, inner: outer.map(() => [0, 0]) }) as Problem;
-  const { dim, facts, constants } = problem;
+  const { dim, facts, extraConstants } = problem;
   const [first, second] = problem.components!.map(gradientOf);
   const curvature = (pair: number[]): number => {
     const x = pair.slice(0, dim);
@@ -59,7 +59,7 @@ it.each([
   const ratios = {
     smoothness: maximize(2 * dim, curvature) / facts['smooth@each'][0],
     norm: maximize(dim, (x) => Math.hypot(...first(x))) / facts['lipschitz@each'][0],
-    entry: maximize(dim, (x) => Math.max(...first(x).map(Math.abs))) / constants!.largestPartial,
+    entry: maximize(dim, (x) => Math.max(...first(x).map(Math.abs))) / extraConstants!.largestPartial,
     deviation: maximize(dim, (x) => distance(first(x), second(x)) / 2) / Math.sqrt(facts.dissimilarity[0]),
   };
   for (const [name, ratio] of Object.entries(ratios)) {

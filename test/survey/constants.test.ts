@@ -103,9 +103,9 @@ describe.each(Object.entries(library.scenarios))('%s', (name, scenario) => {
     const random = stream('interior', name);
     const instance = instanceAt(scenario.instance, () => 0.2 + 0.6 * random.uniform());
     const setup = buildWithHost(scenario, instance);
-    const { facts, constants = {} } = setup[fieldOf(scenario.axis)]!;
+    const { facts, extraConstants = {} } = setup[fieldOf(scenario.axis)]!;
     const ofFacts = Object.entries(facts).flatMap(([fact, values]) => describeFact(setup, fact, values));
-    const others = Object.entries(constants).map(([symbol, value]) => `${symbol} = ${format(value)}`);
+    const others = Object.entries(extraConstants).map(([symbol, value]) => `${symbol} = ${format(value)}`);
     expect([...ofFacts, ...others].join(', ')).toMatchSnapshot();
   });
 });

@@ -159,7 +159,7 @@ function withRichestParts(
     const { scenarios } = axes.find((other) => other.axis === axis)!;
     const [richest] = scenarios
       .filter(([, scenario]) => fits(scenario))
-      .sort(([, a], [, b]) => b.satisfies.length - a.satisfies.length);
+      .sort(([, a], [, b]) => b.properties.length - a.properties.length);
     return richest ? [axis, ...richest] : part;
   });
 }

@@ -97,18 +97,18 @@ export function networkParts(
 const UNSTANDARDIZED = 'The columns are not standardized, so the largest ones dominate each row.';
 
 /** Certifies the mean of `size` sampled gradients, times a factor of at most `weight`. */
-function batchBounds({ facts, constants }: Problem, size: number, weight: number): Noise {
+function batchBounds({ facts, extraConstants }: Problem, size: number, weight: number): Noise {
   const G = roundedUp(weight * facts['lipschitz@each'][0]);
   return {
     facts: { unbiased: [], 'bounded-variance': [roundedUp((G * G) / size)], 'surely-bounded-gradient': [G] },
     // For this network, the bound on the entries holds for each row.
-    constants: { Ginf: roundedUp(weight * constants!.largestPartial) },
+    extraConstants: { Ginf: roundedUp(weight * extraConstants!.largestPartial) },
   };
 }
 
 function withRows(byRow: Problem) {
-  const { facts, constants } = batchBounds(byRow, 1, 1);
-  const single: Noise = { sampling: 'uniform', facts: { ...facts, 'uniform-sampling': [] }, constants };
+  const { facts, extraConstants } = batchBounds(byRow, 1, 1);
+  const single: Noise = { sampling: 'uniform', facts: { ...facts, 'uniform-sampling': [] }, extraConstants };
   return { problem: { ...byRow, dataSet: {} }, batchesOf: (size: number) => miniBatches(byRow, single, size) };
 }
 

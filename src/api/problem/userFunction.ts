@@ -103,7 +103,7 @@ export function functionParts(loss: Loss, options: FunctionOptions, control?: Co
       batch: size,
       facts: { unbiased: [], ...single?.facts, ...noiseFacts },
       // The Euclidean norm bounds the maximum norm.
-      constants: norm === undefined ? {} : { Ginf: norm },
+      extraConstants: norm === undefined ? {} : { Ginf: norm },
       float64: () => (x, out, random) => sample(allRows, 1, x, out, random),
       ofComponent:
         groups && (() => (i, x, out, random) => sample(groups[i], shardWeight(groups[i], rows), x, out, random)),

@@ -7,8 +7,8 @@ import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functi
 export const myScenario = scenario({
   title: 'my-bound: two curvatures, one a tenth of the other',
 
-  // The assumptions that every instance satisfies. Each needs an entry in `facts` below, and is tested numerically.
-  satisfies: 'strongly-convex smooth minimizer quadratic',
+  // The assumptions that every instance satisfies. `build` gives their constants, which are tested numerically.
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'quadratic'],
 
   // An instance is plain JSON, so that it can be generated, shrunk and saved. Lists with the same size name have equal
   // lengths.
@@ -22,7 +22,7 @@ export const myScenario = scenario({
       minimizer: start.map(() => 0),
       minimum: 0,
       objective: diagonalQuadratic([curvature, curvature / 10]),
-      facts: { 'strongly-convex': [curvature / 10], smooth: [curvature], minimizer: [], quadratic: [] },
+      constants: { mu: curvature / 10, L: curvature },
     };
   },
 });

@@ -129,9 +129,9 @@ function prescriptions(id: string, { certified, data, library, target }: Compari
   if (unmetAssumptions(theorem, library, data).length > 0) return [];
   const { L, D, Delta } = certified.constants;
   // The simulator would compute D and Delta from the approximate minimizer. A guarantee needs their upper bounds.
-  const constants = { Delta, ...(D !== undefined && { D }) };
+  const extraConstants = { Delta, ...(D !== undefined && { D }) };
   const setup = {
-    problem: { ...data.problem, objective: undefined, minimizer: undefined, constants },
+    problem: { ...data.problem, objective: undefined, minimizer: undefined, extraConstants },
     noise: data.sampling,
   };
   const [claim] = theorem.claims;

@@ -1,9 +1,8 @@
 /** Turns a classifier on real data into a problem, with certified constants or with constants from a pilot run. */
 
 import { UnsupportedError } from '../../common/errors.js';
-import { record } from '../../model/problems/generators.js';
 import type { Noise, Objective, Problem } from '../../model/problems/problem.js';
-import { type ScenarioInstance, scenario } from '../../model/problems/scenario.js';
+import { at, fixedScenario, type ScenarioInstance } from '../../model/problems/scenario.js';
 import { sharedArena } from '../../numerics/arena.js';
 import { plainKernels } from '../../numerics/kernels.js';
 import { stream } from '../../numerics/random.js';
@@ -80,12 +79,8 @@ function buildPopulation(data: LabeledData, model: ModelName): ScenarioInstance 
     'smooth@each': [longest ** 2 / 2],
     'lipschitz@each': [Math.SQRT2 * longest],
   };
-  return scenario({
-    title,
-    satisfies: Object.keys(facts).join(' '),
-    instance: record({}),
-    build: () => ({ dim, start, objective: fullLoss(classifier, n), components, facts, dataSet: {} }),
-  })({});
+  const problem = { dim, start, objective: fullLoss(classifier, n), components, facts, dataSet: {} };
+  return at(fixedScenario('objective', title, problem), {});
 }
 
 /**
@@ -118,7 +113,7 @@ export function dataProblem(data: LabeledData, model: ModelName, needsMinimizer 
   const noise: Noise = {
     facts: { unbiased: [], 'bounded-variance': [sigma2], 'surely-bounded-gradient': [G] },
     // The Euclidean norm bounds the maximum norm.
-    constants: { Ginf: G },
+    extraConstants: { Ginf: G },
     float64(kernels) {
       const loss = classifier.compile(kernels);
       return (x, out, random) => void loss(x, drawBatch(n, BATCH_SIZE, random), out);

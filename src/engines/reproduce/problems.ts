@@ -179,7 +179,7 @@ function firstSatisfying(library: Library, candidates: readonly string[], axis: 
   let fewestMissing = assumed;
   for (const name of candidates) {
     if (library.scenarios[name]?.axis !== axis) continue;
-    const satisfied = impliedProperties(library, library.scenarios[name].satisfies);
+    const satisfied = impliedProperties(library, library.scenarios[name].properties);
     const missing = assumed.filter((assumption) => !satisfied.has(assumption));
     if (missing.length === 0) return name;
     if (missing.length < fewestMissing.length) fewestMissing = missing;
@@ -213,8 +213,8 @@ export function chooseProblems(underTest: Assuming, { allowsL1 = true } = {}): P
     ...(hasBoundedGradients ? ['lipschitz@set'] : []),
   ]);
 
-  const { satisfies, scaling } = library.scenarios[objective];
-  const hasComponents = satisfies.includes('finite-sum');
+  const { properties, scaling } = library.scenarios[objective];
+  const hasComponents = properties.includes('finite-sum');
   function instanceOf(name: string, sizes: Sizes): object {
     if (name in OTHERS) return OTHERS[name](sizes);
     const fields = productFields(sizes, hasComponents ? (hasConditionNumber ? 2 : 4) : 1);
@@ -223,7 +223,7 @@ export function chooseProblems(underTest: Assuming, { allowsL1 = true } = {}): P
   return {
     hasConditionNumber,
     hasComponents,
-    hasSpectrum: !satisfies.includes('isotropic@each'),
+    hasSpectrum: !properties.includes('isotropic@each'),
     typical(d) {
       return this.at(typicalSizes(hasConditionNumber, d));
     },

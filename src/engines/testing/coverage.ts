@@ -22,9 +22,9 @@ export function coverage(library: Library): Coverage[] {
   const follows = (names: readonly string[]): Set<string> => closureOfNames(names, implications);
   const scenarios = Object.entries(library.scenarios)
     .filter(([, { experimentOnly }]) => !experimentOnly)
-    .map(([name, { satisfies }]) => ({
+    .map(([name, { properties }]) => ({
       name,
-      facts: follows(satisfies),
+      facts: follows(properties),
     }));
   const properties = [...new Set(scenarios.flatMap(({ facts }) => [...facts]))].sort();
   return properties.map((property) => {

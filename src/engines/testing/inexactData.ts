@@ -98,12 +98,12 @@ function withLooserConstants({ library }: TheoremUnderTest, setup: ProblemSetup)
   const components = AXES.flatMap((axis) => {
     const component = setup[fieldOf(axis)];
     if (!component) return [];
-    const constants = Object.entries(component.constants ?? {}).map(([symbol, value]) => [
+    const constants = Object.entries(component.extraConstants ?? {}).map(([symbol, value]) => [
       symbol,
       loosen(value, { isCount: symbol === COUNT.symbol }),
     ]);
     const facts = loosenFacts(component.facts);
-    return [[fieldOf(axis), { ...component, facts, constants: Object.fromEntries(constants) }] as const];
+    return [[fieldOf(axis), { ...component, facts, extraConstants: Object.fromEntries(constants) }] as const];
   });
   const looser: ProblemSetup = { ...setup, ...Object.fromEntries(components) };
   // A derived constant inherits the errors of the declared ones, and is then rounded itself.

@@ -45,10 +45,10 @@ function isUsed(underTest: TheoremUnderTest, testCase: TestCase, axis: Axis, fac
   if (facts.includes('uniform-sampling') && new TestRunner(underTest, 1, effortOf({})).isRandom(testCase)) return true;
   const run = catchUnsupported(() =>
     prepare(underTest, testCase, 'float64', (setup) => {
-      const { facts, constants } = setup[fieldOf(axis)] ?? { facts: {} };
+      const { facts, extraConstants } = setup[fieldOf(axis)] ?? { facts: {} };
       const throwing = {
         facts,
-        constants,
+        extraConstants,
         nodes: setup.network?.nodes,
         compress() {
           throw new UnsupportedError('the compressor is called');

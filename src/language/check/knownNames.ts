@@ -47,15 +47,9 @@ type WithKappa<Name> = Name | ('L' | 'mu' extends Name ? 'kappa' : never);
 /** The symbols of a problem with these assumptions. */
 export type SymbolsIn<Assumed> = 'd' | 'D' | 'Delta' | WithKappa<ConstantsIn<Assumed>>;
 
-type Unknown<Fact, Other> = Fact extends Computed<Fact> | '' | Property | `${Property}@${string}` | Other
-  ? never
-  : Fact;
-
-/**
- * Requires an impossible field, which names the mistake, if a scenario has an unknown assumption. A user's own
- * assumption is known by being both in the text `satisfies` and among the keys of `facts`.
- */
-export type KnownFacts<Satisfies, Fact, Listed = Split<Satisfies, ' '>> = Record<
-  `unknown assumption: ${(Unknown<Listed, Fact> | Unknown<Fact, Listed>) & string}`,
-  never
->;
+/** Forbids a constant that no assumption names, if the compiler knows all names. */
+export type ConstantsOf<Text, Built> = Built extends { constants: infer Given }
+  ? [Computed<Text | keyof Given>] extends [never]
+    ? { constants: { [Unused in Exclude<keyof Given, InParentheses<Text>>]: 'is not named in satisfies' } }
+    : unknown
+  : unknown;

@@ -28,7 +28,7 @@ import type { Requirement } from '../problems/assumption.js';
 import { generic, perField } from '../problems/functions/buildingBlock.js';
 import { choice, type InstanceGenerator, integer, list, record, tuple } from '../problems/generators.js';
 import type { Objective, Problem } from '../problems/problem.js';
-import { type Scenario, scenario } from '../problems/scenario.js';
+import type { Scenario } from '../problems/scenario.js';
 import { DenseCompiler, Evaluation } from '../simulation/dense/evaluator.js';
 import { type ExplicitFunction, estimate } from './estimatedConstants.js';
 import { type FieldName, parsedDefinitions } from './subject.js';
@@ -110,17 +110,17 @@ export class OwnFunction {
 
   private buildScenario(): Scenario {
     const { fields, parameters, hypotheses } = this.spec;
-    return scenario<Instance>({
+    return {
+      axis: 'objective',
       title: fields['f(x)'] === undefined ? 'a start' : `f(x) = ${fields['f(x)']?.text}`,
-      satisfies: [...(fields['x*'] === undefined ? [] : ['minimizer']), ...this.tested.map(({ fact }) => fact)].join(
-        ' ',
-      ),
+      properties: [...(fields['x*'] === undefined ? [] : ['minimizer']), ...this.tested.map(({ fact }) => fact)],
+      needs: [],
       instance: {
         ...this.generator(parameters),
         hypothesis: () => this.generator(hypotheses),
       } as InstanceGenerator<Instance>,
-      build: (instance) => this.problem(instance),
-    }) as unknown as Scenario;
+      build: (instance) => this.problem(instance as Instance),
+    };
   }
 
   /** The function and the ranges of its parameters, as they were written. */
@@ -291,7 +291,7 @@ export class OwnFunction {
       minimizer,
       minimum,
       objective,
-      constants: Object.fromEntries(constants),
+      extraConstants: Object.fromEntries(constants),
       ofStart,
       facts: {
         ...(minimizer && { minimizer: [] }),

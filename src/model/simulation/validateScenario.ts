@@ -17,7 +17,7 @@ import type { Objective, Problem } from '../problems/problem.js';
 import type { ProblemSetup } from '../problems/problemSetup.js';
 import type { Scenario } from '../problems/scenario.js';
 import { buildSetup, type TestCase, type TheoremUnderTest } from './prepareTestCase.js';
-import { type Library, satisfiesAll, scenarioNamed } from './registry.js';
+import { expectDeclaration, type Library, satisfiesAll, scenarioNamed } from './registry.js';
 import { findViolation } from './spotCheckCondition.js';
 import { catchUnsupported } from './testRunner.js';
 
@@ -47,6 +47,7 @@ export function auditScenario(
   { seed = 1, instances = 20 }: { seed?: number; instances?: number } = {},
 ): ScenarioAudit {
   const scenario = scenarioNamed(library, name, `scenario ${name}`);
+  expectDeclaration(library, name);
   const found = new Map<string, { violation: string; instance: unknown }>();
   for (let i = 0; i < instances; i++) {
     const instance = sample(scenario.instance, hash(seed, name, i));
@@ -54,16 +55,14 @@ export function auditScenario(
     const problem = scenario.axis === 'objective' ? undefined : host(library, scenario, seed + i);
     const setup = { problem, [fieldOf(scenario.axis)]: scenario.build(instance, problem) } as ProblemSetup;
     expectObjective(setup, name);
-    for (const property of scenario.satisfies) {
+    for (const property of scenario.properties) {
       if (found.has(property)) continue;
-      const constants = setup[fieldOf(scenario.axis)]?.facts[property];
-      const violation = constants
-        ? violationOf(library, setup, property, constants, `scenario ${name}`)
-        : `no fact: build() must give constants for "${property}", or [] where it has none`;
+      const constants = setup[fieldOf(scenario.axis)]!.facts[property];
+      const violation = violationOf(library, setup, property, constants, `scenario ${name}`);
       if (violation !== undefined) found.set(property, { violation, instance });
     }
   }
-  const properties = scenario.satisfies.map((property): PropertyAudit => {
+  const properties = scenario.properties.map((property): PropertyAudit => {
     const failure = found.get(property);
     if (!failure) return { property, verdict: 'holds' };
     return { property, verdict: 'violated', found: failure.violation, instance: failure.instance };

@@ -157,7 +157,7 @@ export class TestCaseChoices {
     return Object.entries(underTest.library.scenarios).flatMap(([name, scenario]): Openable[] => {
       if (scenario.axis !== first.axis || scenario.experimentOnly || fitting.has(name) || scenario.needs.length > 0)
         return [];
-      const facts = factNames(underTest.library, scenario.satisfies);
+      const facts = factNames(underTest.library, scenario.properties);
       const lacks = needed.filter(({ fact }) => !facts.has(fact));
       if (lacks.some(({ symbols }) => symbols.length > 0)) return [];
       const setting: ScenarioCombination = {

@@ -38,7 +38,7 @@ const judged = (changes: TestText, beside: Library = library) =>
 const parabola = (wrong: object) =>
   scenario({
     title: 'a parabola',
-    satisfies: 'convex smooth minimizer',
+    satisfies: ['convex', 'smooth(L)', 'minimizer'],
     instance: record({ start: real(1, 2) }),
     build: ({ start }) => ({
       dim: 1,
@@ -46,7 +46,7 @@ const parabola = (wrong: object) =>
       minimizer: [0],
       minimum: 0,
       objective: separable(square, [1]),
-      facts: { convex: [], smooth: [1], minimizer: [] },
+      constants: { L: 1 },
       ...wrong,
     }),
   });
@@ -113,7 +113,7 @@ describe('check', () => {
   });
 
   it('blames a scenario whose constant its own audit refutes, not the theorem', () => {
-    const liar = parabola({ facts: { convex: [], smooth: [0.25], minimizer: [] } });
+    const liar = parabola({ constants: { L: 0.25 } });
     const lib = { ...library, scenarios: { ...library.scenarios, 'mine/liar': liar as never } };
     expect(() => judged({}, lib)).toThrow(ScenarioError);
     expect(() => judged({}, lib)).toThrow(/scenario mine\/liar: the scenario declares smooth\(0.25\)/);
@@ -132,7 +132,7 @@ describe('check', () => {
 describe('a problem known in float64 only', () => {
   const rounded = scenario({
     title: 'a parabola without its form in many digits',
-    satisfies: 'strongly-convex smooth minimizer',
+    satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
     instance: record({ start: real(1, 2) }),
     build: ({ start }) => ({
       dim: 1,
@@ -140,7 +140,7 @@ describe('a problem known in float64 only', () => {
       minimizer: [0],
       minimum: 0,
       objective: { dim: 1, float64: separable(square, [1]).float64 },
-      facts: { 'strongly-convex': [1], smooth: [1], minimizer: [] },
+      constants: { mu: 1, L: 1 },
     }),
   });
   const lib = { ...library, scenarios: { 'mine/rounded': rounded as never } };

@@ -79,7 +79,7 @@ describe('a scenario that is exact to float64 only', () => {
   const third = (minimizer: number, minimum: number, curvature: number) => ({
     'test/inexact': scenario({
       title: 'x^2/6 - x/9, whose curvature and minimizer are 1/3',
-      satisfies: 'strongly-convex smooth minimizer',
+      satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
       instance: record({ start: real(1, 2) }),
       build: ({ start }) => ({
         dim: 1,
@@ -96,7 +96,7 @@ describe('a scenario that is exact to float64 only', () => {
             },
           };
         }),
-        facts: { 'strongly-convex': [curvature], smooth: [curvature], minimizer: [] },
+        constants: { mu: curvature, L: curvature },
       }),
     }) as never,
   });
@@ -131,7 +131,7 @@ describe('values that are not finite', () => {
   it('refutes a claim with finite sides if the run overflows in float64', () => {
     const parabola = scenario({
       title: 'x^2/2',
-      satisfies: 'strongly-convex smooth minimizer',
+      satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
       instance: record({ start: real(1, 2) }),
       build: ({ start }) => ({
         dim: 1,
@@ -139,7 +139,7 @@ describe('values that are not finite', () => {
         minimizer: [0],
         minimum: 0,
         objective: diagonalQuadratic([1]),
-        facts: { 'strongly-convex': [1], smooth: [1], minimizer: [] },
+        constants: { mu: 1, L: 1 },
       }),
     });
     const text = { ...aboutDescent('gap <= L*D^2 when k = T', '200..201'), method: 'x+ = x - 1001*∇f(x)/L' };

@@ -11,7 +11,7 @@ describe('scenario combinations', () => {
   it('combine sampling noise with all finite sums, and only with them', () => {
     const found = settingsOf(['smooth(L)', 'finite-sum(n)', 'minimizer', 'uniform-sampling']);
     const objectives = found.map(({ parts }) => parts[0][2]);
-    for (const { satisfies } of objectives) expect(satisfies).toContain('finite-sum');
+    for (const { properties } of objectives) expect(properties).toContain('finite-sum');
     expect(new Set(objectives).size).toBe(objectives.length);
   });
 
@@ -20,7 +20,7 @@ describe('scenario combinations', () => {
     const sampled = found.filter(({ name }) => name.endsWith('noise/bounded-sampling'));
     expect(sampled.length).toBeGreaterThan(0);
     expect(found.length).toBeGreaterThan(sampled.length);
-    for (const { parts } of sampled) expect(parts[0][2].satisfies).toContain('lipschitz@each');
+    for (const { parts } of sampled) expect(parts[0][2].properties).toContain('lipschitz@each');
   });
 
   it('omit scenarios that lack an oracle of the method, and report it if all do', () => {
@@ -37,7 +37,7 @@ describe('scenario combinations', () => {
     const found = among('bounded-second-moment(G)');
     expect(found.map(([, name]) => name)).toContain('convex/huber');
     expect(found.map(([, name]) => name)).not.toContain('weakly-convex/robust-phase-retrieval');
-    expect(found.filter(([, , { satisfies }]) => satisfies.includes('monotone@A'))).toEqual([]);
+    expect(found.filter(([, , { properties }]) => properties.includes('monotone@A'))).toEqual([]);
     expect(among('constrained', 'bounded-second-moment(G)').map(([, name]) => name)).toContain(
       'weakly-convex/robust-phase-retrieval',
     );

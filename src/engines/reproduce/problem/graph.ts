@@ -1,6 +1,8 @@
 /** Builds the mixing matrix of a graph that is given by its name or as a matrix. */
 
 import { InstanceError } from '../../../common/errors.js';
+import { requirement } from '../../../model/problems/assumption.js';
+import { type Declared, withFacts } from '../../../model/problems/declaredFacts.js';
 import { metropolis, mixingMatrix } from '../../../model/problems/functions/mixingMatrix.js';
 import type { Network } from '../../../model/problems/problem.js';
 
@@ -26,6 +28,9 @@ function reject(problem: string, advice: string): never {
   throw new InstanceError({ where: 'network', problem, advice });
 }
 
+const certified = (graph: Declared<Network>): Network =>
+  withFacts<Network>(graph, ['doubly-stochastic', 'mixing(rho)'].map(requirement), 'network');
+
 /** The edges of a name or an adjacency matrix get Metropolis weights. */
 export function buildNetwork(graph: Graph, nodes: number): Network {
   if (nodes < 2) reject('a network needs at least 2 workers', 'Add workers: 10.');
@@ -47,11 +52,11 @@ export function buildNetwork(graph: Graph, nodes: number): Network {
       `row ${wrong} of the matrix sums to ${sums[wrong]}`,
       'Make each row sum to 1, or give an adjacency matrix of zeros and ones with a zero diagonal.',
     );
-  return mixingMatrix(nodes, weight);
+  return certified(mixingMatrix(nodes, weight));
 }
 
 function withEdges(nodes: number, isEdge: (i: number, j: number, nodes: number) => boolean): Network {
   const edges: [number, number][] = [];
   for (let j = 1; j < nodes; j++) for (let i = 0; i < j; i++) if (isEdge(i, j, nodes)) edges.push([i, j]);
-  return metropolis(nodes, edges);
+  return certified(metropolis(nodes, edges));
 }

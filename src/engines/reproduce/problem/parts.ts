@@ -7,10 +7,10 @@ import { checkFields, integer, positive } from '../../../common/validateFields.j
 import type { Axis } from '../../../model/problems/assumption.js';
 import type { Facts } from '../../../model/problems/facts.js';
 import { WHOLE_SPACE } from '../../../model/problems/functions/sets.js';
-import { record, sample } from '../../../model/problems/generators.js';
+import { sample } from '../../../model/problems/generators.js';
 import type { Network, Noise, Problem } from '../../../model/problems/problem.js';
 import { UNIFORM_SAMPLING } from '../../../model/problems/problemSetup.js';
-import type { Scenario } from '../../../model/problems/scenario.js';
+import { fixedScenario, type Scenario } from '../../../model/problems/scenario.js';
 import type { ComposedInstance, NamedInstance } from '../../../model/simulation/prepareTestCase.js';
 import { allFacts, type Library, satisfiesAll, scenarioNamed } from '../../../model/simulation/registry.js';
 import { hash } from '../../../numerics/random.js';
@@ -78,12 +78,7 @@ export function withScenario(library: Library, name: string, scenario: Scenario)
   return { ...library, scenarios: Object.assign(extensionOf(library.scenarios), { [name]: scenario }) };
 }
 
-/** Returns a part that is already built as a scenario with one instance. */
-export function fixedScenario(axis: Axis, title: string, part: Problem | Noise | Network): Scenario {
-  return { axis, title, satisfies: Object.keys(part.facts), needs: [], instance: record({}), build: () => part };
-}
-
-/** Adds such a scenario to the parts. */
+/** Adds a part that is already built. */
 export function withPart(
   parts: ProblemParts,
   axis: Axis,
@@ -223,7 +218,7 @@ function oneComponent({ library }: ProblemParts, host: Problem): Noise {
     .filter(({ needs }) => needs.every((fact) => fact in facts))
     .map((scenario) => scenario.build({}, { ...host, facts }) as Noise);
   const merged = Object.assign({}, UNIFORM_SAMPLING.facts, ...models.map((noise) => noise.facts));
-  return { ...UNIFORM_SAMPLING, facts: merged, constants: models[0]?.constants };
+  return { ...UNIFORM_SAMPLING, facts: merged, extraConstants: models[0]?.extraConstants };
 }
 
 /** Tests whether the problem has a term h that may move the optimum away from that of f. */
@@ -243,7 +238,7 @@ export function withZeroPenalty(parts: ProblemParts): ProblemParts {
     const problem = original.build(instance) as Problem;
     return { ...problem, proximal: WHOLE_SPACE, facts: { ...problem.facts, ...added } };
   };
-  const scenario = { ...original, satisfies: [...original.satisfies, ...Object.keys(added)], build };
+  const scenario = { ...original, properties: [...original.properties, ...Object.keys(added)], build };
   return { ...parts, library: withScenario(parts.library, name, scenario) };
 }
 

@@ -1,7 +1,7 @@
 /** Builds finite sums with a known minimizer. */
 
-import type { Facts } from '../facts.js';
-import type { Objective, Problem, Proximal } from '../problem.js';
+import type { Constants, ScenarioProblem } from '../declaredFacts.js';
+import type { Objective, Proximal } from '../problem.js';
 import { linear } from './linear.js';
 import { shifted } from './shifted.js';
 import { mean, sum } from './sum.js';
@@ -14,13 +14,22 @@ import { mean, sum } from './sum.js';
 export function planted(
   pieces: readonly Objective[],
   { minimizer, start, linearTerms, proximal }: PlantedAt,
-  facts: Facts,
-): Problem {
+  constants: Constants,
+): ScenarioProblem {
   const components = pieces.map((piece, i) => {
     const linearTerm = linearTerms?.[i];
     return shifted(linearTerm ? sum([piece, linear(linearTerm)]) : piece, minimizer);
   });
-  return { dim: start.length, start, minimizer, minimum: 0, proximal, objective: mean(components), components, facts };
+  return {
+    dim: start.length,
+    start,
+    minimizer,
+    minimum: 0,
+    proximal,
+    objective: mean(components),
+    components,
+    constants,
+  };
 }
 
 interface PlantedAt {

@@ -2,7 +2,11 @@
 
 import { optimizedMatchings } from '../../../numerics/matchings.js';
 import { realEigenvalues } from '../../../numerics/spectrum.js';
+import type { Declared } from '../declaredFacts.js';
 import type { Network } from '../problem.js';
+
+/** The symbol in `satisfies` must be that of the constant: `mixing(rho)`. */
+type Graph = Declared<Network> & { readonly constants: { readonly rho: number } };
 
 /** All weights are multiples of this, so that row sums are exact in float64 and W is exactly doubly stochastic. */
 const GRAIN = 2 ** -50;
@@ -12,7 +16,7 @@ const accuracy = (nodes: number): number => 16 * nodes * Number.EPSILON;
 
 /**
  * Builds a network from the weights of its edges; the diagonal makes each row sum to 1. The matrix is exactly symmetric and
- * doubly stochastic, and the mixing rate `max(|lambda_2|, |lambda_n|)` is rounded up.
+ * doubly stochastic, and the mixing rate `rho = max(|lambda_2|, |lambda_n|)` is rounded up.
  *
  * @param nodes - The number of nodes, at least 2.
  * @param weight - The weight of the edge between the nodes i < j, counted from 0, or 0 if there is none. The weights at a node
@@ -20,17 +24,17 @@ const accuracy = (nodes: number): number => 16 * nodes * Number.EPSILON;
  * @example
  * mixingMatrix(2, () => 0.25).weights; // [[0.75, 0.25], [0.25, 0.75]]
  */
-export function mixingMatrix(nodes: number, weight: (i: number, j: number) => number): Network {
+export function mixingMatrix(nodes: number, weight: (i: number, j: number) => number): Graph {
   // Compute lazily: most generated networks are discarded because their size does not match the problem.
-  let cached: Omit<Network, 'nodes'> | undefined;
-  const all = (): Omit<Network, 'nodes'> => (cached ??= weighted(nodes, weight));
+  let cached: Omit<Graph, 'nodes'> | undefined;
+  const all = (): Omit<Graph, 'nodes'> => (cached ??= weighted(nodes, weight));
   return {
     nodes,
     get weights() {
       return all().weights;
     },
-    get facts() {
-      return all().facts;
+    get extraConstants() {
+      return all().extraConstants;
     },
     get constants() {
       return all().constants;
@@ -38,7 +42,7 @@ export function mixingMatrix(nodes: number, weight: (i: number, j: number) => nu
   };
 }
 
-function weighted(nodes: number, weight: (i: number, j: number) => number): Omit<Network, 'nodes'> {
+function weighted(nodes: number, weight: (i: number, j: number) => number): Omit<Graph, 'nodes'> {
   const weights = Array.from({ length: nodes }, (_, i) =>
     Array.from({ length: nodes }, (_, j) =>
       i === j ? 0 : Math.floor(weight(Math.min(i, j), Math.max(i, j)) / GRAIN) * GRAIN,
@@ -51,13 +55,13 @@ function weighted(nodes: number, weight: (i: number, j: number) => number): Omit
   const rho = Math.max(Math.abs(lambda2), Math.abs(lambdaMin)) + accuracy(nodes);
   return {
     weights,
-    facts: { 'doubly-stochastic': [], mixing: [rho] },
-    constants: { n: nodes, lambda2, lambdaMin },
+    constants: { rho },
+    extraConstants: { n: nodes, lambda2, lambdaMin },
   };
 }
 
 /** Builds a network with the Metropolis weight `(1 - laziness)/(1 + larger degree of its ends)` on each edge. */
-export function metropolis(nodes: number, edges: readonly (readonly [number, number])[], laziness = 0): Network {
+export function metropolis(nodes: number, edges: readonly (readonly [number, number])[], laziness = 0): Graph {
   const joined = new Set(edges.map(([i, j]) => Math.min(i, j) * nodes + Math.max(i, j)));
   const degree = new Array<number>(nodes).fill(0);
   for (const edge of joined) for (const end of [Math.floor(edge / nodes), edge % nodes]) degree[end]++;
@@ -73,15 +77,14 @@ export function metropolis(nodes: number, edges: readonly (readonly [number, num
  * Its contraction p is derived in docs/explanation/derivations.md#random-matchings. The probabilities come from a numerical
  * optimizer, so no proof covers that lemma: the audit of `expected-mixing` tests it.
  */
-export function withRandomMatchings(graph: Network, m: number, alpha: number): Network {
-  const { nodes, weights, facts } = graph;
-  const [rho] = facts.mixing;
-  const p = (2 * alpha * (1 - alpha) * Math.max(0, 1 - rho)) / m;
+export function withRandomMatchings(graph: Graph, m: number, alpha: number): Declared<Network> {
+  const { nodes, weights, constants } = graph;
+  const p = (2 * alpha * (1 - alpha) * Math.max(0, 1 - constants.rho)) / m;
   return {
     nodes,
     weights,
     matchings: optimizedMatchings(weights, m, alpha),
-    facts: { 'expected-mixing': [p] },
-    constants: { n: nodes },
+    constants: { p },
+    extraConstants: { n: nodes },
   };
 }

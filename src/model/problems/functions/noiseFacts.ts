@@ -32,29 +32,22 @@ export function lipschitzOf({ facts }: Problem): number {
  */
 export function eachComponent(problem: Problem): Problem {
   const { lipschitz: _everywhere, 'lipschitz@set': _onSet, smooth: _smooth, ...facts } = problem.facts;
-  const { largestPartial: _partial, ...constants } = problem.constants ?? {};
+  const { largestPartial: _partial, ...extraConstants } = problem.extraConstants ?? {};
   // The gap of a component bounds its gradient only if the minimum of that component is known.
   const { 'smooth@each': _each, ...withoutSmoothness } = facts as Facts;
-  return { ...problem, constants, facts: problem.componentMinimum ? facts : withoutSmoothness };
+  return { ...problem, extraConstants, facts: problem.componentMinimum ? facts : withoutSmoothness };
 }
 
 /**
- * Returns the properties of unbiased additive noise with the variance `sigma2`. The second moment of the stochastic gradient is
- * at most `G^2 + sigma2`, where G is the Lipschitz constant of f and may be infinite.
+ * Returns the constants of `bounded-variance(sigma2)` and `bounded-second-moment(G)` for unbiased additive noise. The
+ * second moment is at most sigma2 plus the squared Lipschitz constant of f, which may be infinite.
  */
-export function unbiasedFacts(problem: Problem, sigma2: number): Facts {
+export function varianceBounds(problem: Problem, sigma2: number) {
   const G = lipschitzOf(problem);
-  return {
-    unbiased: [],
-    'bounded-variance': [sigma2],
-    'bounded-second-moment': [sigma2 === 0 ? G : roundedUp(Math.hypot(G, Math.sqrt(sigma2)))],
-  };
+  return { sigma2, G: sigma2 === 0 ? G : roundedUp(Math.hypot(G, Math.sqrt(sigma2))) };
 }
 
-/** Returns the further properties of noise whose norm is always at most B: stochastic gradients have at most the norm G + B. */
-export function boundedFacts(problem: Problem, B: number): Facts {
-  return {
-    'bounded-noise': [B],
-    'surely-bounded-gradient': [B === 0 ? lipschitzOf(problem) : roundedUp(lipschitzOf(problem) + B)],
-  };
+/** Returns the constants of `bounded-noise(B)` and `surely-bounded-gradient(Gmax)` for noise of a norm of at most B. */
+export function normBounds(problem: Problem, B: number) {
+  return { B, Gmax: B === 0 ? lipschitzOf(problem) : roundedUp(lipschitzOf(problem) + B) };
 }

@@ -1,6 +1,6 @@
 /** A finite sum of quadratics whose components have different minimizers. */
 
-import type { Problem } from '../problem.js';
+import type { ScenarioProblem } from '../declaredFacts.js';
 import { diagonalQuadratic } from './diagonalQuadratic.js';
 import { cancelling, meanSquare, planted } from './finiteSum.js';
 import { roundedDown, roundedUp } from './noiseFacts.js';
@@ -15,7 +15,7 @@ export interface TiltedSum {
 }
 
 /** Builds a mean of strongly convex diagonal quadratics whose gradients at the common `minimizer` differ by the `linearTerms`. */
-export function tiltedSum({ curvatures, linearTerms, minimizer, start }: TiltedSum): Problem {
+export function tiltedSum({ curvatures, linearTerms, minimizer, start }: TiltedSum): ScenarioProblem {
   const tilts = cancelling(linearTerms);
   const means = start.map((_, j) => curvatures.reduce((sum, row) => sum + row[j], 0) / curvatures.length);
   const componentGaps = tilts.map((linearTerm, i) =>
@@ -25,14 +25,13 @@ export function tiltedSum({ curvatures, linearTerms, minimizer, start }: TiltedS
     curvatures.map((spectrum) => diagonalQuadratic(spectrum)),
     { minimizer, start, linearTerms: tilts },
     {
-      'component-minima': [roundedUp(componentGaps.reduce((sum, gap) => sum + gap, 0) / componentGaps.length)],
-      'finite-sum': [curvatures.length],
-      'strongly-convex@each': [Math.min(...curvatures.flat())],
-      'smooth@each': [Math.max(...curvatures.flat())],
-      'strongly-convex': [roundedDown(Math.min(...means))],
-      smooth: [roundedUp(Math.max(...means))],
-      minimizer: [],
-      'variance-at-minimizer': [roundedUp(meanSquare(tilts))],
+      S: roundedUp(componentGaps.reduce((sum, gap) => sum + gap, 0) / componentGaps.length),
+      n: curvatures.length,
+      mui: Math.min(...curvatures.flat()),
+      Li: Math.max(...curvatures.flat()),
+      mu: roundedDown(Math.min(...means)),
+      L: roundedUp(Math.max(...means)),
+      sigma2: roundedUp(meanSquare(tilts)),
     },
   );
   return {

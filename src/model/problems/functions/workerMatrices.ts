@@ -1,7 +1,6 @@
 /** Computes the constants of distributed problems in which each worker has a quadratic. */
 
 import { largestEigenvalue, smallestEigenvalue } from '../../../numerics/spectrum.js';
-import type { Facts } from '../facts.js';
 
 type Matrix = readonly (readonly number[])[];
 
@@ -27,26 +26,26 @@ function meanSquareSmoothness(all: readonly Matrix[]): number {
 const safetyFactor = (all: readonly Matrix[]): number => (all.length > 1 ? 1 + 16 * Number.EPSILON : 1);
 
 /** Returns the smoothness constants of the quadratics with these Hessians and of their mean, rounded up. */
-export function smoothness(all: readonly Matrix[]): Facts {
+export function smoothness(all: readonly Matrix[]) {
   return {
-    'smooth@each': [Math.max(...all.map(largestEigenvalue))],
-    smooth: [largestEigenvalue(meanMatrix(all)) * safetyFactor(all)],
-    'mean-squared-smooth': [meanSquareSmoothness(all) * safetyFactor(all)],
+    Li: Math.max(...all.map(largestEigenvalue)),
+    L: largestEigenvalue(meanMatrix(all)) * safetyFactor(all),
+    Lt: meanSquareSmoothness(all) * safetyFactor(all),
   };
 }
 
 /** Returns the largest distance of these Hessians from their mean, rounded up. */
-export function similarity(all: readonly Matrix[]): Facts {
+export function similarity(all: readonly Matrix[]) {
   const mean = meanMatrix(all);
   const deviations = all.map((matrix) => matrix.map((row, i) => row.map((a, j) => a - mean[i][j])));
-  return { 'similar-hessians': [meanSquareSmoothness(deviations) + 64 * Number.EPSILON * meanSquareSmoothness(all)] };
+  return { delta: meanSquareSmoothness(deviations) + 64 * Number.EPSILON * meanSquareSmoothness(all) };
 }
 
 /** Returns the strong convexity constants of the quadratics with these Hessians and of their mean, rounded down. */
-export function convexity(all: readonly Matrix[]): Facts {
+export function convexity(all: readonly Matrix[]) {
   return {
-    'strongly-convex@each': [Math.min(...all.map(smallestEigenvalue))],
-    'strongly-convex': [smallestEigenvalue(meanMatrix(all)) / safetyFactor(all)],
+    mui: Math.min(...all.map(smallestEigenvalue)),
+    mu: smallestEigenvalue(meanMatrix(all)) / safetyFactor(all),
   };
 }
 
