@@ -1,14 +1,14 @@
 /**
  * `boundlab/functions`: what the author of a scenario needs.
  *
- * | Purpose                         | Exports                                                                                 |
- * | ------------------------------- | --------------------------------------------------------------------------------------- |
- * | Generate an instance            | `real`, `positive`, `integer`, `choice`, `list`, `table`, `record`, `filter`            |
- * | Build an objective              | `diagonalQuadratic`, `quadraticForm`, `linear`, `maxOfAffine`, `logSumExp`, `generic`   |
- * | Build one from a link function  | `ridges` and `separable`, with `square`, `absolute`, `huberLink`, `logistic`, `cosine`  |
- * | Combine objectives              | `sum`, `mean`, `shifted`, `rotated`                                                     |
- * | Add a term h, or a network      | `l1Norm`, `boxSet`, `simplexSet`, `mixingMatrix`                                        |
- * | Certify a constant              | `largestCurvature`, `smallestCurvature`, `safelyAbove`, `safelyBelow`                   |
+ * - Generate an instance: `real`, `positive`, `integer`, `choice`, `list`, `table`, `record`, `filter`, `generatedAs`.
+ * - Build an objective: `diagonalQuadratic`, `quadraticForm`, `linear`, `maxOfAffineObjective`, `logSumExpObjective`,
+ *   or `generic` for your own code.
+ * - Build one from a link function: `ridges` and `separable`, with `square`, `absolute`, `huberLink`, `logistic`,
+ *   `cosine` or `piecewiseQuadratic`.
+ * - Combine objectives: `sumObjective`, `meanObjective`, `shifted`, `rotated`.
+ * - Add a term h, or a network: `l1Norm`, `boxSet`, `simplexSet`, `mixingMatrix`.
+ * - Certify a constant: `largestCurvature`, `smallestCurvature`, `safelyAbove`, `safelyBelow`.
  *
  * A link function is a function of one variable with its derivative. The dimension is d, and a matrix is a list of its rows.
  * Units are in terms of F (function value) and X (distance). An argument `A` is the arithmetic (a {@link Field}), so that the same
@@ -23,19 +23,21 @@ export { diagonalQuadratic } from './model/problems/functions/diagonalQuadratic.
 export { l1Norm } from './model/problems/functions/l1Norm.js';
 export { linear } from './model/problems/functions/linear.js';
 export { absolute, cosine, huberLink, type Link, logistic, square } from './model/problems/functions/links.js';
-export { logSumExp } from './model/problems/functions/logSumExp.js';
-export { maxOfAffine } from './model/problems/functions/maxOfAffine.js';
+export { logSumExpObjective } from './model/problems/functions/logSumExp.js';
+export { maxOfAffineObjective } from './model/problems/functions/maxOfAffine.js';
 export { mixingMatrix } from './model/problems/functions/mixingMatrix.js';
+export { type HalfLine, piecewiseQuadratic } from './model/problems/functions/piecewiseQuadratic.js';
 export { quadraticForm } from './model/problems/functions/quadraticForm.js';
 export { ridges, separable } from './model/problems/functions/ridges.js';
 export { rotated } from './model/problems/functions/rotated.js';
 export { boxSet, simplexSet } from './model/problems/functions/sets.js';
 export { shifted } from './model/problems/functions/shifted.js';
-export { mean, sum } from './model/problems/functions/sum.js';
+export { meanObjective, sumObjective } from './model/problems/functions/sum.js';
 export {
   choice,
   type Data,
   filter,
+  generatedAs,
   type InstanceGenerator,
   integer,
   list,

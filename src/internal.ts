@@ -63,7 +63,6 @@ export {
 } from './model/problems/functions/normalOperator.js';
 export { parabolicHull } from './model/problems/functions/parabolicHull.js';
 export { phaseRetrieval } from './model/problems/functions/phaseRetrieval.js';
-export { type HalfLine, piecewiseQuadratic } from './model/problems/functions/piecewiseQuadratic.js';
 export { plateauLink } from './model/problems/functions/plateau.js';
 export { maxOfAffineProximal, polytope } from './model/problems/functions/polyhedra.js';
 export { proxOfForms } from './model/problems/functions/proxOfForms.js';
@@ -92,7 +91,7 @@ export {
   smoothness,
   tiltedMatrix,
 } from './model/problems/functions/workerMatrices.js';
-export { count, generatedAs, matrixOrder, proportion } from './model/problems/generators.js';
+export { count, matrixOrder, proportion } from './model/problems/generators.js';
 export type { Problem as ProblemWithFacts } from './model/problems/problem.js';
 export { SEGMENT_FIELDS, segmentSequence } from './model/problems/segments.js';
 export { kernelWork, subview } from './numerics/arena.js';

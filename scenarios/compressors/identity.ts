@@ -4,6 +4,7 @@ import { record } from 'boundlab/functions';
 /**
  * No compression: a contraction with delta = 1, and unbiased with the relative variance omega = 0. `idle` marks it as
  * the trivial compressor, which is combined with every objective.
+ * @experimental
  */
 export const identity = compressor({
   title: 'No compression',

@@ -25,6 +25,7 @@ const instance = record({ entries: entriesKept });
 /**
  * Keeps k = `entries` random entries. It is a contraction with exactly delta = k/d for every vector.
  *
+ * @experimental
  * @see Stich, Cordonnier and Jaggi (2018), arXiv:1809.07599.
  */
 export const randomK = compressor({
@@ -46,7 +47,7 @@ export const randomK = compressor({
   },
 });
 
-/** Keeps k = `entries` random entries and multiplies them by d/k. It is unbiased with exactly omega = d/k - 1 for every vector. */
+/** Keeps k = `entries` random entries and multiplies them by d/k. It is unbiased with exactly omega = d/k - 1 for every vector. @experimental */
 export const scaledRandomK = compressor({
   title: 'Random-k, scaled to be unbiased',
   satisfies: ['unbiased-compressor(omega)'],

@@ -9,7 +9,7 @@ import {
   safelyAbove,
   separable,
   square,
-  sum,
+  sumObjective,
 } from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 
@@ -17,6 +17,7 @@ import { HUBER } from '../formulas.js';
  * A valley that is not aligned with the coordinates: `f(x) = L*<u, x>^2/(2*|u|^2) + l*sum_i huber(x_i, kink)` with u = (1,
  * `direction`), and the minimum 0 at 0. The initial point is on the valley floor, where the gradient is a multiple of (1, -1, 0,
  * ..., 0). The first steps then increase the 1-norm and the maximum norm of the gradient, which random initial points rarely do.
+ * @experimental
  */
 export const askewValley = scenario({
   title: 'Valley that is not aligned with the axes',
@@ -42,7 +43,7 @@ export const askewValley = scenario({
       start: normal.map((_, i) => (i === 0 ? start * direction[0] : i === 1 ? -start : 0)),
       minimizer: normal.map(() => 0),
       minimum: 0,
-      objective: sum([
+      objective: sumObjective([
         ridges(square, [normal], [0], [L / squaredNorm]),
         separable(
           huberLink(kink),

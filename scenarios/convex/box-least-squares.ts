@@ -11,7 +11,7 @@ import {
   record,
   safelyAbove,
   shifted,
-  sum,
+  sumObjective,
   table,
 } from 'boundlab/functions';
 import { boxCorner, sumOfSquares } from 'boundlab/internal';
@@ -21,6 +21,7 @@ import { hasNonzeroRow } from './rows.js';
  * `f(x) = |A*(x - c)|^2/2 + <g, x - c>` on the box `|x_i| <= 1`, with the minimum 0 at c and `L = lambda_max(A^T*A)`. A has the
  * given `rows`. Coordinate i of c is on the boundary if `face` is 1 or -1, where `multipliers` gives the size of g, and is `interior`
  * otherwise.
+ * @experimental
  */
 export const boxLeastSquares = scenario({
   title: 'Least squares on a box',
@@ -53,7 +54,7 @@ export const boxLeastSquares = scenario({
       start,
       minimizer,
       minimum: 0,
-      objective: shifted(sum([sumOfSquares(rows, 1), linear(force)]), minimizer),
+      objective: shifted(sumObjective([sumOfSquares(rows, 1), linear(force)]), minimizer),
       proximal: boxSet(lows, ones),
       linearMinimizer: boxCorner(lows, ones),
       constants: { L: safelyAbove(largestCurvature(rows)), Dinf: 2, diam: safelyAbove(2 * Math.sqrt(face.length)) },

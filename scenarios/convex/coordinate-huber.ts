@@ -2,7 +2,7 @@ import { scenario } from 'boundlab';
 import { huberLink, list, positive, real, record, separable } from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 
-/** `f(x) = L*sum_i huber(x_i, kink)`, with the minimum 0 at 0. */
+/** `f(x) = L*sum_i huber(x_i, kink)`, with the minimum 0 at 0. @experimental */
 export const coordinateHuber = scenario({
   title: 'Sum of Huber functions of the coordinates',
   formula: `f(x) = L*sum_i huber(x_i, kink), ${HUBER}`,

@@ -2,7 +2,7 @@ import { scenario } from 'boundlab';
 import { list, positive, real, record, ridges } from 'boundlab/functions';
 import { hyperbolicCosine, planted } from 'boundlab/internal';
 
-/** `f(x) = cosh(steepness*x) - 1`, which is (L0, L1)-smooth with `L0 = steepness^2` and `L1 = steepness`. */
+/** `f(x) = cosh(steepness*x) - 1`, which is (L0, L1)-smooth with `L0 = steepness^2` and `L1 = steepness`. @experimental */
 export const hyperbolicBowl = scenario({
   title: 'Hyperbolic cosine',
   formula: 'f(x) = cosh(steepness*x) - 1',
@@ -19,7 +19,7 @@ export const hyperbolicBowl = scenario({
   }),
 });
 
-/** Each component is such a bowl in its own coordinate. */
+/** Each component is such a bowl in its own coordinate. @experimental */
 export const hyperbolicComponents = scenario({
   title: 'Hyperbolic cosines, each in its own coordinate',
   formula: 'f_i(x) = cosh(steepness*x_i) - 1',

@@ -12,7 +12,7 @@ import {
   ridges,
   shifted,
   square,
-  sum,
+  sumObjective,
   table,
 } from 'boundlab/functions';
 import { LASSO_TERM } from '../formulas.js';
@@ -22,6 +22,7 @@ import { hasNonzeroRow } from './rows.js';
  * A lasso with a planted solution c: `F(x) = |A*(x - c)|^2/2 - weight*<s, x> + weight*|x|_1`, where s is a subgradient of the
  * 1-norm at c. The minimum is 0, and `L = lambda_max(A^T*A)`. `support` marks the nonzero coordinates of c, `values` gives them,
  * and `dual` is s on the others.
+ * @experimental
  */
 export const lasso = scenario({
   title: 'Lasso',
@@ -52,7 +53,7 @@ export const lasso = scenario({
       start,
       minimizer: solution,
       minimum: 0,
-      objective: sum([shifted(ridges(square, rows), solution), linear(slope)]),
+      objective: sumObjective([shifted(ridges(square, rows), solution), linear(slope)]),
       proximal: l1Norm(weight),
       constants: { L },
     };

@@ -4,6 +4,7 @@ import { boxSet, linear, positive, record } from 'boundlab/functions';
 /**
  * Minimizes `slope*x` over x >= 0. A linear function is smooth with any constant, so L is declared. With
  * `slope = L*start/(2*s)`, it attains the bounds of proximal methods whose step sizes add up to s/L.
+ * @experimental
  */
 export const linearOnHalfLine = scenario({
   title: 'Linear function on the half-line',

@@ -3,7 +3,7 @@ import {
   filter,
   integer,
   list,
-  maxOfAffine as piece,
+  maxOfAffineObjective as piece,
   positive,
   real,
   record,
@@ -17,6 +17,7 @@ import { hasNonzeroRow, withBalancingRow } from './rows.js';
 /**
  * `f(x) = max(max_i <rows_i, y>, max_j (<cuts_j, y> - offsets_j))` with `y = x - center`. The rows are integers that sum to 0
  * and the offsets are nonnegative, so the minimum is 0 at the center. The subgradient is the first active row.
+ * @experimental
  */
 export const maxOfAffine = scenario({
   title: 'Maximum of affine functions',

@@ -7,6 +7,7 @@ import { count, resistingMax as piece } from 'boundlab/internal';
  * of x0 are s. The minimum is 0 at 0. Ties go to the first coordinate, so the best of n points has at least the value
  * `G*s = G*D/sqrt(n)`.
  *
+ * @experimental
  * @see Drori and Teboulle (2016), "An optimal variant of Kelley's cutting-plane method".
  */
 export const resistingMax = scenario({

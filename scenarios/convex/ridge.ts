@@ -1,10 +1,11 @@
 import { scenario } from 'boundlab';
-import { maxOfAffine, positive, real, record } from 'boundlab/functions';
+import { maxOfAffineObjective, positive, real, record } from 'boundlab/functions';
 import { lengthOf } from 'boundlab/internal';
 
 /**
  * `f(x) = weight*max(0, a*x_1 + b*|x_2|)` with a = `cosine` and `a^2 + b^2 = 1`. It starts on the kink `x_2 = 0`, where a
  * subgradient points mostly sideways. Random initial points are never on a kink.
+ * @experimental
  */
 export const ridge = scenario({
   title: 'Piecewise linear function, started on a kink',
@@ -25,7 +26,7 @@ export const ridge = scenario({
       start: [start, 0],
       minimizer: [0, 0],
       minimum: 0,
-      objective: maxOfAffine(slopes, [0, 0, 0]),
+      objective: maxOfAffineObjective(slopes, [0, 0, 0]),
       constants: { G: lengthOf(slopes[0]) },
     };
   },

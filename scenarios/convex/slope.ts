@@ -2,7 +2,7 @@ import { scenario } from 'boundlab';
 import { linear, list, positive, real, record } from 'boundlab/functions';
 import { lengthOf } from 'boundlab/internal';
 
-/** `f(x) = <slope, x>`. It is convex and smooth with any declared L, and has no minimum. */
+/** `f(x) = <slope, x>`. It is convex and smooth with any declared L, and has no minimum. @experimental */
 export const slope = scenario({
   title: 'Linear function',
   formula: 'f(x) = <slope, x>',

@@ -6,6 +6,7 @@ import { count, simplexCorner } from 'boundlab/internal';
  * `f(x) = L/2*|x|^2` on the simplex in R^n, started at the first vertex. The minimum is `L/(2*n)`, and the diameter is
  * `sqrt(2)`. A method that adds one vertex in each iteration has a gap of at least `L/2*(1/(k + 1) - 1/n)`.
  *
+ * @experimental
  * @see Jaggi (2013), "Revisiting Frank-Wolfe: projection-free sparse convex optimization".
  */
 export const squareOnSimplex = scenario({

@@ -13,6 +13,7 @@ const fits = ({ dataset, start }: { dataset: DatasetName; start: number[] }): bo
  * `f(x) = mean_i (<a_i, x> - b_i)^2/2` on the first `samples` rows of a data set, with an intercept and standardized features;
  * the length of `start` sets their number. The targets are iris petal width, penguin body mass, log wages, or the digit 3
  * against 8. L, mu and the minimizer are computed from the data.
+ * @experimental
  */
 export const leastSquares = scenario({
   title: 'Least squares on real data',
@@ -36,7 +37,7 @@ export const leastSquares = scenario({
   build: ({ dataset, samples, start }) => ({ start, ...fittedLeastSquares(dataset, samples, start.length, 0) }),
 });
 
-/** {@link leastSquares} with `ridge/2*|x|^2` added to each component, and up to ten columns. */
+/** {@link leastSquares} with `ridge/2*|x|^2` added to each component, and up to ten columns. @experimental */
 export const ridgeRegression = scenario({
   title: 'Ridge regression on real data',
   formula: `f_i(x) = (<a_i, x> - b_i)^2/2 + ridge/2*|x|^2; ${DATA_ROWS}`,

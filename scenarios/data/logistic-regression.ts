@@ -18,6 +18,7 @@ function started(fitted: Fitted, start: readonly number[], startFraction: number
  * `f(x) = mean_i log(1 + exp(-y_i*<a_i, x>))` on the first `samples` rows of a data set, with an intercept and one or two
  * standardized features. The labels are Iris virginica, penguin sex, union membership, or the digit 8 against 3. With so few
  * features the classes are not separable, so a minimizer exists. It, L and G are computed from the data.
+ * @experimental
  */
 export const logisticRegression = scenario({
   title: 'Logistic regression on real data',
@@ -55,7 +56,7 @@ export const logisticRegression = scenario({
     started(fittedLogistic(dataset, samples, start.length, 0), start, startFraction),
 });
 
-/** {@link logisticRegression} with `ridge/2*|x|^2` added to each component. It allows separable classes and up to ten columns. */
+/** {@link logisticRegression} with `ridge/2*|x|^2` added to each component. It allows separable classes and up to ten columns. @experimental */
 export const regularizedLogistic = scenario({
   title: 'Regularized logistic regression on real data',
   formula: `f_i(x) = log(1 + exp(-b_i*<a_i, x>)) + ridge/2*|x|^2; ${DATA_ROWS}`,

@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { integer, list, mean, quadraticForm, real, record } from 'boundlab/functions';
+import { integer, list, meanObjective, quadraticForm, real, record } from 'boundlab/functions';
 import { balanced, proxOfForms } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 import { BALANCED_TILTS } from '../formulas.js';
@@ -7,6 +7,7 @@ import { BALANCED_TILTS } from '../formulas.js';
 /**
  * Worker m has `f_m(x) = h_m/2*|x - b_m|^2 - h_m/2*|b_m|^2`. The curvatures are powers of two, some of them tiny, and
  * `sum_m h_m*b_m` is exactly 0, so the mean has the minimum 0 at 0.
+ * @experimental
  */
 export const balancedQuadratics = scenario({
   title: 'Isotropic quadratics whose mean has its minimizer at 0',
@@ -35,7 +36,7 @@ export const balancedQuadratics = scenario({
       start,
       minimizer: origin,
       minimum: 0,
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       componentProx: proxOfForms(components),
       constants: { n: workers.length, L: Math.max(...curvatures), mu: Math.min(...curvatures) },

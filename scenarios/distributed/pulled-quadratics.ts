@@ -1,11 +1,12 @@
 import { scenario } from 'boundlab';
-import { list, mean, positive, quadraticForm, real, record } from 'boundlab/functions';
+import { list, meanObjective, positive, quadraticForm, real, record } from 'boundlab/functions';
 import { balanced, convexity, similarity, smoothness, tiltedMatrix } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../formulas.js';
 
 /**
  * Worker m has `f_m(x) = <x, A_m*x>/2 + <linearTerm_m, x>` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The last linear term is replaced so
  * that these terms sum to exactly 0, and the mean has the minimum 0 at 0. `start` and the three vectors of each worker have the same length d.
+ * @experimental
  */
 export const pulledQuadratics = scenario({
   title: 'Heterogeneous quadratics whose mean has its minimizer at 0',
@@ -46,7 +47,7 @@ export const pulledQuadratics = scenario({
       start,
       minimizer: origin,
       minimum: 0,
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       constants: { n: workers.length, ...convexity(matrices), ...smoothness(matrices), ...similarity(matrices) },
     };

@@ -1,10 +1,11 @@
 import { scenario } from 'boundlab';
-import { list, mean, positive, quadraticForm, real, record } from 'boundlab/functions';
+import { list, meanObjective, positive, quadraticForm, real, record } from 'boundlab/functions';
 import { proxOfForms, smoothness, tiltedMatrix } from 'boundlab/internal';
 
 /**
  * Worker m has `f_m(x) = <x - center_m, A_m*(x - center_m)>/2` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The minimizer of the
  * mean is not representable in float64 in general, so none is certified.
+ * @experimental
  */
 export const quadratics = scenario({
   title: 'Heterogeneous quadratics, one for each worker',
@@ -32,7 +33,7 @@ export const quadratics = scenario({
     return {
       dim: start.length,
       start,
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       componentProx: proxOfForms(components),
       constants: { n: workers.length, ...smoothness(matrices) },

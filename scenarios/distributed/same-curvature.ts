@@ -1,8 +1,8 @@
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, list, mean, positive, real, record } from 'boundlab/functions';
+import { diagonalQuadratic, list, meanObjective, positive, real, record } from 'boundlab/functions';
 import { proxOfForms } from 'boundlab/internal';
 
-/** Worker m has `f_m(x) = curvature/2*|x - centers_m|^2`. The mean of the centers minimizes f. */
+/** Worker m has `f_m(x) = curvature/2*|x - centers_m|^2`. The mean of the centers minimizes f. @experimental */
 export const sameCurvature = scenario({
   title: 'Quadratics of one curvature around different centers',
   formula: 'f_i(x) = curvature/2*|x - centers_i|^2',
@@ -23,7 +23,7 @@ export const sameCurvature = scenario({
     return {
       dim: start.length,
       start,
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       componentProx: proxOfForms(components),
       constants: { n: centers.length, h: curvature, Lt: curvature },

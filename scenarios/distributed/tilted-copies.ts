@@ -4,14 +4,14 @@ import {
   cosine,
   linear,
   list,
-  mean,
+  meanObjective,
   positive,
   real,
   record,
   safelyAbove,
   separable,
   square,
-  sum,
+  sumObjective,
 } from 'boundlab/functions';
 import { balanced } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../formulas.js';
@@ -19,6 +19,7 @@ import { BALANCED_TILTS } from '../formulas.js';
 /**
  * All workers have the same quadratic or wavy function, each plus a linear term from `linearTerms`. The linear terms sum to exactly 0, and
  * the gradient dissimilarity is the same everywhere.
+ * @experimental
  */
 export const tiltedCopies = scenario({
   title: 'One function with a different linear term for each worker',
@@ -40,14 +41,14 @@ export const tiltedCopies = scenario({
       start.map(() => curvature),
     );
     const slopes = balanced(linearTerms);
-    const components = slopes.map((slope) => sum([common, linear(slope)]));
+    const components = slopes.map((slope) => sumObjective([common, linear(slope)]));
     const spread = slopes.flat().reduce((total, t) => total + t * t, 0) / slopes.length;
     return {
       dim: start.length,
       start,
       minimizer: start.map(() => 0),
       minimum: 0,
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       constants: { n: slopes.length, L: safelyAbove(curvature), zeta2: safelyAbove(spread) },
     };

@@ -1,12 +1,22 @@
 /** Heterogeneous workers whose mean loss is not convex, but satisfies the PL inequality. */
 
 import { scenario } from 'boundlab';
-import { linear, list, positive, real, record, safelyAbove, safelyBelow, separable, sum } from 'boundlab/functions';
+import {
+  linear,
+  list,
+  positive,
+  real,
+  record,
+  safelyAbove,
+  safelyBelow,
+  separable,
+  sumObjective,
+} from 'boundlab/functions';
 import { balanced, wavySquare } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../formulas.js';
 import { WAVY_MU } from '../pl/wavy-square.js';
 
-/** Each worker has the PL function `weight*(x^2 + 3*sin(x)^2)` plus a linear term. The linear terms sum to exactly 0. */
+/** Each worker has the PL function `weight*(x^2 + 3*sin(x)^2)` plus a linear term. The linear terms sum to exactly 0. @experimental */
 export const tiltedWavySquares = scenario({
   title: 'A non-convex PL function with a different linear term for each worker',
   formula: `f_i(x) = weight*(x^2 + 3*sin(x)^2) + t_i*x; ${BALANCED_TILTS}`,
@@ -26,7 +36,7 @@ export const tiltedWavySquares = scenario({
       minimizer: [0],
       minimum: 0,
       objective: common,
-      components: slopes.map((slope) => sum([common, linear(slope)])),
+      components: slopes.map((slope) => sumObjective([common, linear(slope)])),
       constants: {
         n: slopes.length,
         mu: safelyBelow(WAVY_MU * weight),

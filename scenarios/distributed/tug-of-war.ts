@@ -1,10 +1,11 @@
 import { scenario } from 'boundlab';
-import { absolute, list, mean, real, record, separable, shifted, sum } from 'boundlab/functions';
+import { absolute, list, meanObjective, real, record, separable, shifted, sumObjective } from 'boundlab/functions';
 import { constant } from 'boundlab/internal';
 
 /**
  * The first of n workers has `n*|x|`, and each other one has `|x - b_i| - |b_i|` for one of the `points`. The first outweighs
  * the others, so the minimum is 0 at 0.
+ * @experimental
  */
 export const tugOfWar = scenario({
   title: 'Distance to a different point for each worker',
@@ -16,14 +17,14 @@ export const tugOfWar = scenario({
     const n = points.length + 1;
     const components = [
       separable(absolute(), [n]),
-      ...points.map((b) => sum([shifted(separable(absolute(), [1]), [b]), constant(1, -Math.abs(b))])),
+      ...points.map((b) => sumObjective([shifted(separable(absolute(), [1]), [b]), constant(1, -Math.abs(b))])),
     ];
     return {
       dim: 1,
       start: [start],
       minimizer: [0],
       minimum: 0,
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       constants: { n, G: n },
     };

@@ -17,7 +17,7 @@ function longest(rows: readonly (readonly number[])[]): number {
   return Math.max(...rows.map((row) => (row.length === 1 ? Math.abs(row[0]) : roundedUp(Math.hypot(...row)))));
 }
 
-/** `f_i(x) = |<rows_i, x - minimizer>|`. Every component has its kink at the minimizer. */
+/** `f_i(x) = |<rows_i, x - minimizer>|`. Every component has its kink at the minimizer. @experimental */
 export const absoluteDeviations = scenario({
   title: 'Least absolute deviations',
   formula: 'f_i(x) = |<rows_i, x - minimizer>|',
@@ -45,6 +45,7 @@ export const absoluteDeviations = scenario({
 /**
  * {@link absoluteDeviations} with the minimizer 0, on the box `[-below, above]^d`. `start` ranges from -1 at the lower end to 1
  * at the upper end.
+ * @experimental
  */
 export const absoluteDeviationsOnBox = scenario({
   title: 'Least absolute deviations on a box',

@@ -10,7 +10,7 @@ import {
   real,
   record,
   ridges,
-  sum,
+  sumObjective,
   table,
 } from 'boundlab/functions';
 import { logCosh, meanSquare, planted, roundedUp } from 'boundlab/internal';
@@ -22,6 +22,7 @@ const withNegatives = (rows: readonly (readonly number[])[]): number[][] =>
 /**
  * f_i(x) = 1/2 sum_j spectrum_j x_j^2 ± <shift_i, x>: least squares in which the examples differ only in their targets.
  * With two or four components and integer shifts, the variance is exact in floating point.
+ * @experimental
  */
 export const shiftedQuadratics = scenario({
   title: 'Quadratics with a common Hessian and different minimizers',
@@ -85,7 +86,7 @@ function regularizedLogistic(rows: readonly number[][], ridge: number, start: re
   const variance = roundedUp(meanSquare(rows));
   return planted(
     rows.flatMap((row) => {
-      const piece = sum([ridges(logCosh, [row]), penalty]);
+      const piece = sumObjective([ridges(logCosh, [row]), penalty]);
       return [piece, piece];
     }),
     { minimizer: start.map(() => 0), start, linearTerms: withNegatives(rows.map((row) => row.map((a) => a / 2))) },
@@ -103,6 +104,7 @@ function regularizedLogistic(rows: readonly number[][], ridge: number, start: re
 /**
  * Ridge-regularized logistic regression in which each row occurs with both labels. The noise of a sampled component depends on
  * the point.
+ * @experimental
  */
 export const ridgeLogistic = scenario({
   title: 'Regularized logistic regression on contradicting labels',
@@ -119,7 +121,7 @@ export const ridgeLogistic = scenario({
   build: ({ rows, ridge, start }) => regularizedLogistic(rows, ridge, start),
 });
 
-/** {@link ridgeLogistic} on the box `[-radius, radius]^d`, where the gradient is bounded. `start` is in units of the radius. */
+/** {@link ridgeLogistic} on the box `[-radius, radius]^d`, where the gradient is bounded. `start` is in units of the radius. @experimental */
 export const ridgeLogisticOnBox = scenario({
   title: 'Regularized logistic regression on a box',
   formula: 'f_{2i-1}(x), f_{2i}(x) = log((1 + exp(±<rows_i, x>))/2) + ridge/2*|x|^2 for |x_j| <= radius',

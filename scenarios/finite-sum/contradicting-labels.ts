@@ -5,6 +5,7 @@ import { logCosh, meanSquare, planted, roundedUp } from 'boundlab/internal';
 /**
  * Logistic regression in which each of the `rows` occurs with both labels. With `u = x - minimizer`, the two losses minus log 2
  * are `log(cosh(<a_i, u>/2)) ± <a_i, u>/2`.
+ * @experimental
  */
 export const contradictingLabels = scenario({
   title: 'Logistic regression on contradicting labels',

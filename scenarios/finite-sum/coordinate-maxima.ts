@@ -1,13 +1,14 @@
 /** Nonsmooth losses on which one replaced example sends a run along other coordinates. */
 
 import { scenario } from 'boundlab';
-import { integer, linear, maxOfAffine, mean, positive, record } from 'boundlab/functions';
+import { integer, linear, maxOfAffineObjective, meanObjective, positive, record } from 'boundlab/functions';
 import { roundedUp } from 'boundlab/internal';
 
 /**
  * A run on the first loss stays at 0. One step on the second raises all coordinates above the margin, and each later step
  * lowers only one of them. After t steps, the two runs are about sqrt(t) step sizes apart.
  *
+ * @experimental
  * @see Bassily, Feldman, Guzmán and Talwar (2020), "Stability of stochastic gradient descent on nonsmooth convex losses".
  */
 export const coordinateMaxima = scenario({
@@ -21,13 +22,13 @@ export const coordinateMaxima = scenario({
     const start = new Array<number>(d).fill(0);
     const axes = start.map((_, j) => start.with(j, 1));
     const components = [
-      maxOfAffine([start, ...axes], [0, ...start.map(() => margin)]),
+      maxOfAffineObjective([start, ...axes], [0, ...start.map(() => margin)]),
       linear(start.map(() => -push / Math.sqrt(d))),
     ];
     return {
       dim: d,
       start,
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       constants: { n: 2, G: Math.max(1, roundedUp(push)) },
     };

@@ -17,7 +17,7 @@ const instance = filter(
 const waves = (rows: readonly number[][]) => rows.map((row) => ridges(cosine, [row]));
 const lengths = (rows: readonly number[][]): number[] => rows.map((row) => Math.hypot(...row));
 
-/** `f_i(x) = 1 - cos(<rows_i, x - minimizer>)`: bounded, smooth and nonconvex components with a common minimizer. */
+/** `f_i(x) = 1 - cos(<rows_i, x - minimizer>)`: bounded, smooth and nonconvex components with a common minimizer. @experimental */
 export const cosines = scenario({
   title: 'Cosines with a common minimizer',
   formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
@@ -46,6 +46,7 @@ export const cosines = scenario({
 
 /**
  * {@link cosines}, certified only as smooth in the mean square, so that some components may be much steeper than that constant.
+ * @experimental
  */
 export const unevenCosines = scenario({
   title: 'Cosines that are smooth in the mean square',
@@ -60,7 +61,7 @@ export const unevenCosines = scenario({
   },
 });
 
-/** {@link cosines}, certified only by the mean of the smoothness constants of the components. */
+/** {@link cosines}, certified only by the mean of the smoothness constants of the components. @experimental */
 export const meanSmoothCosines = scenario({
   title: 'Cosines that are smooth on average',
   formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',

@@ -29,7 +29,7 @@ function build({ curvatures, minimizer, start }: Shared): ScenarioProblem {
   return { ...problem, componentMinimum: (A) => A.of(0) };
 }
 
-/** `f_i(x) = sum_j curvatures_ij/2*(x_j - minimizer_j)^2`, where curvatures may be 0. */
+/** `f_i(x) = sum_j curvatures_ij/2*(x_j - minimizer_j)^2`, where curvatures may be 0. @experimental */
 export const interpolatingQuadratics = scenario({
   title: 'Quadratics with a common minimizer',
   formula: 'f_i(x) = sum_j curvatures_ij*(x_j - minimizer_j)^2/2',
@@ -55,6 +55,7 @@ const meanCurvatures = ({ curvatures }: Shared): number[] =>
 /**
  * {@link interpolatingQuadratics} in which every coordinate has a positive curvature in some component, so that the mean is
  * strongly convex.
+ * @experimental
  */
 export const coveringQuadratics = scenario({
   title: 'Quadratics with a common minimizer that cover all directions',

@@ -7,6 +7,7 @@ import { meanSquare, planted, roundedUp, steepestIn } from 'boundlab/internal';
 /**
  * f_±(x) = 1/2 sum_j spectrum_j x_j^2 ± <shift, x>, where each coordinate is a layer. The norm of a step is its largest
  * entry, so the smoothness constant in that norm is the sum of the spectrum.
+ * @experimental
  */
 export const layeredQuadratics = scenario({
   title: 'Two quadratics with different minimizers, on layers of one weight',

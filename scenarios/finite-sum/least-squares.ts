@@ -10,7 +10,7 @@ import {
   record,
   ridges,
   square,
-  sum,
+  sumObjective,
   table,
 } from 'boundlab/functions';
 import { meanSquare, planted, roundedUp } from 'boundlab/internal';
@@ -21,7 +21,7 @@ function longest(rows: readonly (readonly number[])[]): number {
   return Math.max(...rows.map((row) => row.reduce((total, a) => total + a * a, 0)));
 }
 
-/** Noiseless least squares: `f_i(x) = <rows_i, x - minimizer>^2/2`. */
+/** Noiseless least squares: `f_i(x) = <rows_i, x - minimizer>^2/2`. @experimental */
 export const interpolatingLeastSquares = scenario({
   title: 'Least squares with an exact solution',
   formula: 'f_i(x) = <rows_i, x - minimizer>^2/2',
@@ -48,6 +48,7 @@ export const interpolatingLeastSquares = scenario({
 /**
  * Ridge regression without an exact fit: `f_i(x) = <a_i, u>^2/2 ± residuals_i*<a_i, u> + ridge/2*|u|^2` with
  * `u = x - minimizer`. Each of the `rows` a_i has a component for each sign.
+ * @experimental
  */
 export const tiltedRidgeRegression = scenario({
   title: 'Ridge regression with residuals',
@@ -70,7 +71,7 @@ export const tiltedRidgeRegression = scenario({
     });
     return planted(
       rows.flatMap((row) => {
-        const piece = sum([ridges(square, [row]), regular]);
+        const piece = sumObjective([ridges(square, [row]), regular]);
         return [piece, piece];
       }),
       { minimizer, start, linearTerms },

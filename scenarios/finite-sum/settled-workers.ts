@@ -5,6 +5,7 @@ import { tiltedSum } from 'boundlab/internal';
 /**
  * Two quadratics of one variable with the curvatures `steep` and `flat` and opposite linear terms. It starts near the minimizer
  * 0 of their mean, so the error comes from local steps or sampling rather than from the initial distance.
+ * @experimental
  */
 export const settledWorkers = scenario({
   title: 'Two parabolas pulled apart, started next to the optimum',

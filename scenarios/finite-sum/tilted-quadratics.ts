@@ -26,6 +26,7 @@ const fields = {
 /**
  * `f_i(x) = sum_j curvatures_ij/2*u_j^2 + <t_i, u>` with `u = x - minimizer`. The t_i are the cyclic differences of the integer
  * `linearTerms`, so the minimizer of the mean need not minimize any component.
+ * @experimental
  */
 export const tiltedQuadratics = scenario({
   title: 'Strongly convex quadratics with different minimizers',
@@ -38,6 +39,7 @@ export const tiltedQuadratics = scenario({
 /**
  * {@link tiltedQuadratics} with one arbitrary `stored` point for each component, for methods that start with a table of
  * gradients.
+ * @experimental
  */
 export const rememberedQuadratics = scenario({
   title: 'Strongly convex quadratics with different minimizers, and an initial gradient table',

@@ -1,11 +1,12 @@
 import { scenario } from 'boundlab';
-import { integer, list, positive, real, record, table } from 'boundlab/functions';
-import { generatedAs, roundedUp, tiltedSum } from 'boundlab/internal';
+import { generatedAs, integer, list, positive, real, record, table } from 'boundlab/functions';
+import { roundedUp, tiltedSum } from 'boundlab/internal';
 import { CYCLIC_TILTS } from '../formulas.js';
 
 /**
  * A finite sum of tilted diagonal quadratics whose smoothness constants are known integer multiples of h, for importance
  * sampling. Each curvature is a fraction of its component's constant.
+ * @experimental
  */
 export const unequalCurvatures = scenario({
   title: 'Quadratics of known, unequal curvatures',

@@ -18,6 +18,7 @@ const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, s
 
 /**
  * {@link smoothConvexInterpolant} plus {@link convexInterpolant}, tilted so that their subgradients cancel at the minimizer 0.
+ * @experimental
  */
 export const compositeConvexInterpolant = scenario({
   title: 'Interpolant of a smooth convex and a convex function',

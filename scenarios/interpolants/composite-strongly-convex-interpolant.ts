@@ -26,6 +26,7 @@ const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, s
 /**
  * {@link smoothStronglyConvexInterpolant} plus {@link convexInterpolant}, tilted so that their subgradients cancel at the
  * minimizer 0.
+ * @experimental
  */
 export const compositeStronglyConvexInterpolant = scenario({
   title: 'Interpolant of a smooth strongly convex and a convex function',

@@ -4,7 +4,14 @@
  */
 
 import { InstanceError } from 'boundlab';
-import { type Constants, linear, type Objective, type ScenarioProblem, safelyAbove, sum } from 'boundlab/functions';
+import {
+  type Constants,
+  linear,
+  type Objective,
+  type ScenarioProblem,
+  safelyAbove,
+  sumObjective,
+} from 'boundlab/functions';
 import { lengthOf, maxOfAffineProximal, polytope } from 'boundlab/internal';
 import { addScaled, dot } from 'boundlab/math';
 import { floats } from './sums.js';
@@ -14,7 +21,7 @@ type Planted = ScenarioProblem;
 
 /** Returns f(x) + <linearTerm, x>, whose gradient at 0 is `linearTerm`. */
 function tilted(f: Objective, linearTerm: readonly number[]): Objective {
-  return sum([f, linear(linearTerm)]);
+  return sumObjective([f, linear(linearTerm)]);
 }
 
 /**

@@ -7,8 +7,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { list, maxOfAffine, real, record, table } from 'boundlab/functions';
-import { generatedAs, lengthOf } from 'boundlab/internal';
+import { generatedAs, list, maxOfAffineObjective, real, record, table } from 'boundlab/functions';
+import { lengthOf } from 'boundlab/internal';
 import { POLYTOPE } from '../formulas.js';
 import { onPolytope, polytopeConstants } from './composite.js';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';
@@ -19,6 +19,7 @@ const shape = ({ slopes, offsets, points }: Fields, vertices: typeof points, sta
 /**
  * `f(x) = <linearTerm, x> + max(0, max_i (<a_i, x> - b_i))` on the convex hull of points. At the minimizer 0, the subgradient `linearTerm`
  * is normal to the set.
+ * @experimental
  */
 export const constrainedConvexInterpolant = scenario({
   title: 'Convex interpolant on a polytope',
@@ -34,7 +35,7 @@ export const constrainedConvexInterpolant = scenario({
     const flat = linearTerm.map(() => 0);
     const steepest = Math.max(...[...slopes, flat].map((a) => lengthOf(a.map((x, j) => x + linearTerm[j]))));
     return {
-      ...onPolytope(maxOfAffine([...slopes, flat], [...offsets, 0]), polytopeData),
+      ...onPolytope(maxOfAffineObjective([...slopes, flat], [...offsets, 0]), polytopeData),
       constants: { G: steepest || 1, ...polytopeConstants(polytopeData) },
     };
   },

@@ -7,8 +7,8 @@
  */
 
 import { scenario } from 'boundlab';
-import { list, real, record, table } from 'boundlab/functions';
-import { generatedAs, parabolicHull } from 'boundlab/internal';
+import { generatedAs, list, real, record, table } from 'boundlab/functions';
+import { parabolicHull } from 'boundlab/internal';
 import { envelope, POLYTOPE } from '../formulas.js';
 import { onPolytope, polytopeConstants } from './composite.js';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';
@@ -20,7 +20,7 @@ const shape = (
   sizes: Lengths,
 ) => record({ L: constant, anchors: points, heights, linearTerm: start, vertices, start }, sizes);
 
-/** {@link smoothConvexInterpolant} on the convex hull of points. At the minimizer 0, its gradient is normal to the set. */
+/** {@link smoothConvexInterpolant} on the convex hull of points. At the minimizer 0, its gradient is normal to the set. @experimental */
 export const constrainedSmoothInterpolant = scenario({
   title: 'Smooth convex interpolant on a polytope',
   formula: `f(x) = <linearTerm, x> + ${envelope('L')} ${POLYTOPE}`,

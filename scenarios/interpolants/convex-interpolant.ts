@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { maxOfAffine, record } from 'boundlab/functions';
+import { maxOfAffineObjective, record } from 'boundlab/functions';
 import { lengthOf, maxOfAffineProximal } from 'boundlab/internal';
 import { type Fields, type Lengths, wide } from './wide.js';
 
@@ -9,6 +9,7 @@ const shape = ({ slopes, offsets, vector }: Fields, sizes: Lengths) =>
 /**
  * `f(x) = max(0, max_i (<slopes_i, x> - offsets_i))` with nonnegative offsets, and its proximal step. G is the largest norm of a
  * slope, or 1 if f is 0. These functions interpolate any convex function with a minimizer at finitely many points.
+ * @experimental
  */
 export const convexInterpolant = scenario({
   title: 'Convex interpolant',
@@ -27,7 +28,7 @@ export const convexInterpolant = scenario({
       start,
       minimizer: flat,
       minimum: 0,
-      objective: maxOfAffine(rows, b),
+      objective: maxOfAffineObjective(rows, b),
       proximalPoint: prox,
       constants: { G: Math.max(...rows.map(lengthOf)) || 1 },
     };

@@ -6,8 +6,7 @@
  */
 
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, filter, list, real, record } from 'boundlab/functions';
-import { generatedAs } from 'boundlab/internal';
+import { diagonalQuadratic, filter, generatedAs, list, real, record } from 'boundlab/functions';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY, MAX_MAGNITUDE } from './wide.js';
 
 const shape = ({ constant, vector }: Fields, maxCurvature: number, { d }: Lengths) =>
@@ -17,7 +16,7 @@ const shape = ({ constant, vector }: Fields, maxCurvature: number, { d }: Length
     ({ L, spectrum }) => spectrum.every((lambda) => lambda <= L),
   );
 
-/** A diagonal quadratic with eigenvalues in [0, L], and the minimum 0 at 0. */
+/** A diagonal quadratic with eigenvalues in [0, L], and the minimum 0 at 0. @experimental */
 export const convexQuadratic = scenario({
   title: 'Quadratic with curvatures between 0 and L',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/2',

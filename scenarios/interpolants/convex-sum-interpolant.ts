@@ -28,7 +28,7 @@ const shape = (fields: Fields, sizes: Lengths) =>
     ({ components, linearTerms }) => linearTerms.length === components.length - 1,
   );
 
-/** The mean of smooth convex interpolants, tilted so that their gradients cancel at the minimizer 0. */
+/** The mean of smooth convex interpolants, tilted so that their gradients cancel at the minimizer 0. @experimental */
 export const convexSumInterpolant = scenario({
   title: 'Mean of smooth convex interpolants',
   formula: `f_i(x) = <t_i, x> + ${envelope('L')} with the data of component i; ${BALANCED_TILTS}`,

@@ -24,7 +24,7 @@ const shape = (fields: Fields, sizes: Lengths) =>
     ({ mu, L }) => mu < L,
   );
 
-/** The mean of smooth strongly convex interpolants that have their minimizer 0 in common. */
+/** The mean of smooth strongly convex interpolants that have their minimizer 0 in common. @experimental */
 export const interpolatingStronglyConvexSumInterpolant = scenario({
   title: 'Mean of smooth strongly convex interpolants with a common minimizer',
   formula: `f_i(x) = mu/2*|x|^2 + ${envelope('(L - mu)')} with the data of component i`,

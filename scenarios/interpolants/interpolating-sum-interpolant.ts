@@ -19,7 +19,7 @@ const shape = (fields: Fields, sizes: Lengths) =>
     { d: sizes.d, c: [1, sizes.n[1]] },
   );
 
-/** The mean of smooth convex interpolants that have their minimizer 0 in common. */
+/** The mean of smooth convex interpolants that have their minimizer 0 in common. @experimental */
 export const interpolatingSumInterpolant = scenario({
   title: 'Mean of smooth convex interpolants with a common minimizer',
   formula: `f_i(x) = ${envelope('L')} with the data of component i`,

@@ -27,6 +27,7 @@ const scaled = ({ constant, points, vector }: Fields, sizes: Lengths) =>
 /**
  * A nonexpansive map with the fixed point 0 that maps the given points to their images, if any such map does. These maps include
  * the worst cases of PEPs.
+ * @experimental
  */
 export const nonexpansiveMapInterpolant = scenario({
   title: 'Nonexpansive interpolant',
@@ -44,7 +45,7 @@ export const nonexpansiveMapInterpolant = scenario({
   },
 });
 
-/** The operator `A = L*N`, where N is a {@link nonexpansiveMapInterpolant}. */
+/** The operator `A = L*N`, where N is a {@link nonexpansiveMapInterpolant}. @experimental */
 export const lipschitzInterpolant = scenario({
   title: 'Lipschitz interpolant',
   formula: `A(x) = constant*N(x), N(x) = ${INTERPOLANT}`,
@@ -61,7 +62,7 @@ export const lipschitzInterpolant = scenario({
   },
 });
 
-/** The operator `A = (I - N)/(2*beta)`, where N is a {@link nonexpansiveMapInterpolant}. */
+/** The operator `A = (I - N)/(2*beta)`, where N is a {@link nonexpansiveMapInterpolant}. @experimental */
 export const cocoerciveInterpolant = scenario({
   title: 'Cocoercive interpolant',
   formula: `A(x) = (x - N(x))/(2*constant), N(x) = ${INTERPOLANT}`,

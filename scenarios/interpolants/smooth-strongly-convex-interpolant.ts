@@ -22,6 +22,7 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
  * `mu/2*|x|^2` plus a {@link smoothConvexInterpolant} with the constant L - mu. These functions interpolate any smooth strongly
  * convex function at finitely many points.
  *
+ * @experimental
  * @see Taylor, Hendrickx and Glineur (2017), arXiv:1502.05666.
  */
 export const smoothStronglyConvexInterpolant = scenario({

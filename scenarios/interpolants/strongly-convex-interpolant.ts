@@ -7,7 +7,7 @@
  */
 
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, maxOfAffine, record, sum } from 'boundlab/functions';
+import { diagonalQuadratic, maxOfAffineObjective, record, sumObjective } from 'boundlab/functions';
 import { type Fields, type Lengths, wide } from './wide.js';
 
 const shape = ({ constant, slopes, offsets, vector }: Fields, sizes: Lengths) =>
@@ -16,6 +16,7 @@ const shape = ({ constant, slopes, offsets, vector }: Fields, sizes: Lengths) =>
 /**
  * `mu/2*|x|^2` plus a {@link convexInterpolant}. These functions interpolate any strongly convex function at finitely many
  * points.
+ * @experimental
  */
 export const stronglyConvexInterpolant = scenario({
   title: 'Strongly convex interpolant',
@@ -30,7 +31,10 @@ export const stronglyConvexInterpolant = scenario({
       start,
       minimizer: flat,
       minimum: 0,
-      objective: sum([diagonalQuadratic(start.map(() => mu)), maxOfAffine([...slopes, flat], [...offsets, 0])]),
+      objective: sumObjective([
+        diagonalQuadratic(start.map(() => mu)),
+        maxOfAffineObjective([...slopes, flat], [...offsets, 0]),
+      ]),
       constants: { mu },
     };
   },

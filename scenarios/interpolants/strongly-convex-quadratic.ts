@@ -6,8 +6,7 @@
  */
 
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, filter, list, positive, record } from 'boundlab/functions';
-import { generatedAs } from 'boundlab/internal';
+import { diagonalQuadratic, filter, generatedAs, list, positive, record } from 'boundlab/functions';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './wide.js';
 
 const shape = ({ constant, vector }: Fields, spectrum: typeof vector, { d }: Lengths) =>
@@ -20,6 +19,7 @@ const shape = ({ constant, vector }: Fields, spectrum: typeof vector, { d }: Len
 /**
  * A diagonal quadratic with eigenvalues in [mu, L], which need not include the ends. These functions include the worst cases
  * over quadratics.
+ * @experimental
  */
 export const stronglyConvexQuadratic = scenario({
   title: 'Quadratic with curvatures between mu and L',

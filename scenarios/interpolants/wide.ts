@@ -3,8 +3,7 @@
  * ones that are constructed from the solution of a performance estimation problem.
  */
 
-import { type InstanceGenerator, list, positive, real, table } from 'boundlab/functions';
-import { generatedAs } from 'boundlab/internal';
+import { generatedAs, type InstanceGenerator, list, positive, real, table } from 'boundlab/functions';
 
 /** The largest accepted magnitude. A worst case with larger numbers should be rescaled. */
 export const MAX_MAGNITUDE = 1e9;

@@ -1,7 +1,14 @@
 /** Splits a smooth function into components whose mean it is, for methods with workers or with sampled examples. */
 
-import { integer, linear, type Objective, type ScenarioProblem, safelyAbove, sum } from 'boundlab/functions';
-import { generatedAs } from 'boundlab/internal';
+import {
+  generatedAs,
+  integer,
+  linear,
+  type Objective,
+  type ScenarioProblem,
+  safelyAbove,
+  sumObjective,
+} from 'boundlab/functions';
 import { tabulate } from 'boundlab/math';
 import { magnitude } from './sizes.js';
 
@@ -29,7 +36,7 @@ export const withWeights = (problem: ScenarioProblem, components: Components): S
 function split(problem: ScenarioProblem, { n, tilt }: Components, extraWeight: number) {
   const { dim, objective, constants = {} } = problem;
   const slope = linear(tabulate(dim, () => tilt / Math.sqrt(dim)));
-  const component = (sign: number): Objective => sum([objective!, slope], [1 + sign * extraWeight, sign]);
+  const component = (sign: number): Objective => sumObjective([objective!, slope], [1 + sign * extraWeight, sign]);
   const bySign = [-1, 0, 1].map(component);
   return {
     ...problem,

@@ -13,7 +13,7 @@ import {
   record,
   ridges,
   type ScenarioProblem,
-  sum,
+  sumObjective,
 } from 'boundlab/functions';
 import { plainKernels, stream } from 'boundlab/internal';
 import { dot } from 'boundlab/math';
@@ -56,7 +56,7 @@ function linearModel(link: Link, { rows, offsets }: Table, constants: Constants,
   const n = rows.length;
   const dim = rows[0].length;
   const penalty = diagonalQuadratic(new Array<number>(dim).fill(ridge));
-  const penalized = (loss: Objective): Objective => (ridge > 0 ? sum([loss, penalty]) : loss);
+  const penalized = (loss: Objective): Objective => (ridge > 0 ? sumObjective([loss, penalty]) : loss);
   return {
     dim,
     objective: penalized(ridges(link, rows, offsets, new Array<number>(n).fill(1 / n))),
@@ -65,7 +65,7 @@ function linearModel(link: Link, { rows, offsets }: Table, constants: Constants,
   };
 }
 
-/** Logistic regression on n generated examples with noisy labels. Stability experiments draw their samples from it. */
+/** Logistic regression on n generated examples with noisy labels. Stability experiments draw their samples from it. @experimental */
 export const plantedClassification = scenario({
   title: 'Logistic regression, noisy labels',
   formula: 'f_i(x) = log(1 + exp(-<a_i, x>)), with random unit vectors a_i',
@@ -119,7 +119,7 @@ function regularized(
   };
 }
 
-/** Ridge-regularized logistic regression on n generated examples with noisy labels. */
+/** Ridge-regularized logistic regression on n generated examples with noisy labels. @experimental */
 export const plantedRidgeLogistic = scenario({
   title: 'Ridge-regularized logistic regression, noisy labels',
   formula: 'f_i(x) = log(1 + exp(-<a_i, x>)) + ridge/2*|x|^2, with random unit vectors a_i',

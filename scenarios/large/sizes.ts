@@ -4,8 +4,7 @@
  */
 
 import { InstanceError } from 'boundlab';
-import { integer, positive, real } from 'boundlab/functions';
-import { generatedAs } from 'boundlab/internal';
+import { generatedAs, integer, positive, real } from 'boundlab/functions';
 import { pow } from 'boundlab/math';
 
 export const dimension = generatedAs(integer(2, 4), integer(2, 100_000), 100);

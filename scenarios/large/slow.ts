@@ -6,8 +6,17 @@
  */
 
 import { scenario } from 'boundlab';
-import { type Constants, diagonalQuadratic, integer, record, safelyBelow, separable } from 'boundlab/functions';
-import { generatedAs, piecewiseQuadratic, WHOLE_SPACE } from 'boundlab/internal';
+import {
+  type Constants,
+  diagonalQuadratic,
+  generatedAs,
+  integer,
+  piecewiseQuadratic,
+  record,
+  safelyBelow,
+  separable,
+} from 'boundlab/functions';
+import { WHOLE_SPACE } from 'boundlab/internal';
 import { quadratic } from '../strongly-convex/quadratic.js';
 import { factor, fraction, initialPoint, magnitude, spread } from './sizes.js';
 
@@ -25,7 +34,7 @@ const curvatureBounds = ({ scale, kappa }: { scale: number; kappa: number }): Co
   L: scale,
 });
 
-/** Quadratic with two curvatures: `f(x) = scale*(first*x_1^2 + others*sum_{i>1} x_i^2)/2`, each curvature at least 1/kappa. */
+/** Quadratic with two curvatures: `f(x) = scale*(first*x_1^2 + others*sum_{i>1} x_i^2)/2`, each curvature at least 1/kappa. @experimental */
 export const twoCurvatures = scenario({
   title: 'Quadratic with two curvatures',
   formula: 'f(x) = scale*(first*x_1^2 + others*sum_{i>1} x_i^2)/2, each curvature at least 1/kappa',
@@ -51,6 +60,7 @@ export const twoCurvatures = scenario({
 /**
  * Piecewise quadratic with four curvatures: `f(x) = scale*sum_i phi(x_i)`, with the curvatures left, near, middle, far and the
  * knots 0, a*D, b*D. The heavy-ball method can cycle on these functions (Lessard, Recht and Packard 2016).
+ * @experimental
  */
 export const fourCurvatures = scenario({
   title: 'Piecewise quadratic with four curvatures',
@@ -103,6 +113,7 @@ export const fourCurvatures = scenario({
 /**
  * Sum of two kinds of quadratics with a common minimizer: `f_i(x) = scale*(c_i*x_1^2 + commonCurvature*x_2^2)/2`, with c_i = firstCurvature for the
  * first `firstFraction*n` components, else others.
+ * @experimental
  */
 export const twoKindsOfComponents = scenario({
   title: 'Sum of two kinds of quadratics with a common minimizer',

@@ -24,6 +24,7 @@ const smallestSquaredSingularValue = (rows: readonly number[][]): number =>
  * Underdetermined least squares `f(w) = |X*(w - center)|^2/2`, started at `center + X^T*offset`, so that the center is the
  * nearest interpolant. L and the PL constant are the extreme squared singular values of X, rounded outward. The `rows` of X, the
  * center and the offset are in units of 1/4.
+ * @experimental
  */
 export const interpolatingRegression = scenario({
   title: 'Underdetermined least squares, distances measured to the nearest interpolant',

@@ -1,10 +1,22 @@
 import { scenario } from 'boundlab';
-import { filter, integer, linear, list, mean, positive, real, record, table } from 'boundlab/functions';
-import { generatedAs, lengthOf } from 'boundlab/internal';
+import {
+  filter,
+  generatedAs,
+  integer,
+  linear,
+  list,
+  meanObjective,
+  positive,
+  real,
+  record,
+  table,
+} from 'boundlab/functions';
+import { lengthOf } from 'boundlab/internal';
 
 /**
  * The linear losses `f_i(w) = <z_i, w>`, on which the runs of SGD on two samples separate as fast as convexity allows. G is the
  * largest norm of an example, and L is declared.
+ * @experimental
  */
 export const linearLosses = scenario({
   title: 'Linear losses',
@@ -24,7 +36,7 @@ export const linearLosses = scenario({
     return {
       dim: start.length,
       start,
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       constants: {
         n: examples.length,
@@ -38,6 +50,7 @@ export const linearLosses = scenario({
 /**
  * The 2d losses `x_j` and `-x_j`. Two random examples are nearly always orthogonal, so few runs determine the mean
  * generalization gap.
+ * @experimental
  */
 export const axisLosses = scenario({
   title: 'Linear losses along the axes',

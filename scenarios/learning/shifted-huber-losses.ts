@@ -4,7 +4,7 @@ import { scenario } from 'boundlab';
 import {
   huberLink,
   list,
-  mean,
+  meanObjective,
   positive,
   real,
   record,
@@ -18,6 +18,7 @@ import { HUBER } from '../formulas.js';
 /**
  * Huber losses with the minimum 0 at each of the `examples`. Far from the examples they are linear, so the runs of SGD on two
  * samples separate as fast as on {@link linearLosses}.
+ * @experimental
  */
 export const shiftedHuberLosses = scenario({
   title: 'Shifted Huber losses',
@@ -40,7 +41,7 @@ export const shiftedHuberLosses = scenario({
     return {
       dim: start.length,
       start,
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       constants: { n: examples.length, L, G: safelyAbove(L * kink * Math.sqrt(start.length)) },
     };

@@ -5,6 +5,7 @@ import { steepestIn } from 'boundlab/internal';
 /**
  * `f(x) = sum_i h_i/2*|x_i|^2 + (sum_i <t_i, x_i>)^2/2` for layers x_i, with h = `curvatures` and t = `coupling`. The norm of a
  * step is its largest norm in one layer, and the smoothness constant in that norm is `sum_i h_i + (sum_i |t_i|)^2`.
+ * @experimental
  */
 export const coupledLayers = scenario({
   title: 'Quadratic in several layers, coupled by a rank-one term',

@@ -42,6 +42,7 @@ function distanceBy(link: Link, L: number, norm: Norm, target: readonly (readonl
 /**
  * The sum of `t^2 + 3*sin(t)^2` over the entries t of `X - target`. It is nonconvex with a curvature of at most 8, and steps are
  * measured in the chosen `norm`.
+ * @experimental
  */
 export const wavyDistance = scenario({
   title: 'Distance to a matrix, with waves',
@@ -55,7 +56,7 @@ export const wavyDistance = scenario({
   },
 });
 
-/** The sum of `huber(t, kink)` over the entries t of `X - target`. Steps are measured in the chosen `norm`. */
+/** The sum of `huber(t, kink)` over the entries t of `X - target`. Steps are measured in the chosen `norm`. @experimental */
 export const huberDistance = scenario({
   title: 'Huber distance to a matrix',
   formula: `f(X) = sum_ij huber(X_ij - target_ij, kink), ${HUBER}`,

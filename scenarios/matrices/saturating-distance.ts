@@ -5,6 +5,7 @@ import { largestDual, NORMS, saturating, steepestIn } from 'boundlab/internal';
 /**
  * The sum of `t^2/(1 + t^2)` over the entries t of `X - target`, started at 0. It is nonconvex, and its gradient vanishes far
  * from the target. The curvature is at most 2, which gives its smoothness constant in the chosen `norm`.
+ * @experimental
  */
 export const saturatingDistance = scenario({
   title: 'Distance to a matrix, saturating',

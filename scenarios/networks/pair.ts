@@ -2,7 +2,7 @@ import { network } from 'boundlab';
 import { mixingMatrix, record } from 'boundlab/functions';
 import { proportion } from 'boundlab/internal';
 
-/** Two nodes with the given `weight` between them. The second eigenvalue is `1 - 2*weight`. */
+/** Two nodes with the given `weight` between them. The second eigenvalue is `1 - 2*weight`. @experimental */
 export const pair = network({
   title: 'Pair of nodes',
   satisfies: ['doubly-stochastic', 'mixing(rho)'],

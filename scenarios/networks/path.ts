@@ -5,6 +5,7 @@ import { matrixOrder, metropolis, proportion } from 'boundlab/internal';
 /**
  * A path of n `nodes` with the Metropolis weight 1/3 on each edge. Without `laziness`, the mixing rate (the second
  * largest eigenvalue of the weight matrix) is `rho = 1 - 2/3*(1 - cos(pi/n))`.
+ * @experimental
  */
 export const path = network({
   title: 'Path',

@@ -5,6 +5,7 @@ import { metropolis, proportion } from 'boundlab/internal';
 /**
  * A connected graph with Metropolis weights. Node i + 1 is joined to the node at the fraction `parents[i]` of the range 0 to i.
  * Each of the `chords` adds an edge, whose ends are also given as fractions.
+ * @experimental
  */
 export const randomGraph = network({
   title: 'Random connected graph',

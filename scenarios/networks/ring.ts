@@ -5,6 +5,7 @@ import { matrixOrder, proportion } from 'boundlab/internal';
 /**
  * A cycle of n `nodes`. Each keeps the weight `self`, and gives half of the rest to each neighbor. The eigenvalues are
  * `self + (1 - self)*cos(2*pi*j/n)`. For a small self weight and an even n, the most negative one sets the rate.
+ * @experimental
  */
 export const ring = network({
   title: 'Ring',

@@ -5,6 +5,7 @@ import { matrixOrder, metropolis, proportion } from 'boundlab/internal';
 /**
  * A star of n `nodes` with the Metropolis weights 1/n. Without `laziness`, the mixing rate (the second largest
  * eigenvalue of the weight matrix) is `rho = 1 - 1/n`.
+ * @experimental
  */
 export const star = network({
   title: 'Star',

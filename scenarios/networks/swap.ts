@@ -1,7 +1,7 @@
 import { network } from 'boundlab';
 import { record } from 'boundlab/functions';
 
-/** Two nodes with `W = [[0, 1], [1, 0]]`. The eigenvalue -1 prevents consensus. */
+/** Two nodes with `W = [[0, 1], [1, 0]]`. The eigenvalue -1 prevents consensus. @experimental */
 export const swap = network({
   title: 'Two nodes that swap',
   satisfies: ['doubly-stochastic'],

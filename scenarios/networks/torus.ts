@@ -5,6 +5,7 @@ import { count, metropolis, proportion } from 'boundlab/internal';
 /**
  * A grid with Metropolis weights, which are 1/5 on a large grid. Opposite sides are joined if the grid has at least three nodes
  * in that direction.
+ * @experimental
  */
 export const torus = network({
   title: 'Torus grid',

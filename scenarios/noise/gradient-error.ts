@@ -7,6 +7,7 @@ import { dot, ERRORS, errorDirection } from 'boundlab/internal';
 /**
  * An inexact gradient d with `|d - ∇f(x)| <= eps*|∇f(x)|`. `kind` selects an adversarial error, which attains the bound, or a
  * random one. It is not unbiased.
+ * @experimental
  */
 export const relativeError = noise({
   title: 'Gradient with a relative error',
@@ -27,6 +28,7 @@ export const relativeError = noise({
 /**
  * An inexact gradient d with `|d - ∇f(x)| <= delta`. `kind` selects an adversarial error, which attains the bound, or a random
  * one.
+ * @experimental
  */
 export const absoluteError = noise({
   title: 'Gradient with an absolute error',

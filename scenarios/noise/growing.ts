@@ -28,7 +28,7 @@ function signNoise(a: number, b: number, c: number): Pick<ScenarioNoise, 'depend
   return { dependent, growth: { gap: a, gradient: b, constant: c } };
 }
 
-/** Sign noise whose variance grows with the optimality gap and the squared gradient norm. */
+/** Sign noise whose variance grows with the optimality gap and the squared gradient norm. @experimental */
 export const growingVariance = noise({
   title: 'Sign noise whose variance grows with the gap and the gradient',
   satisfies: ['unbiased', 'variance-growth(a, b, sigma2)', 'second-moment-growth(a, bMoment, sigma2)'],
@@ -48,6 +48,7 @@ export const growingVariance = noise({
 /**
  * Sign noise whose second moment grows with the gap alone. E|g|² = A·(f(x) - f*) + C. The variance is not negative for A >= 2L,
  * because |∇f(x)|² <= 2L·(f(x) - f*).
+ * @experimental
  */
 export const weakGrowth = noise({
   title: 'Sign noise whose second moment grows with the gap alone',

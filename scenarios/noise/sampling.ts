@@ -4,7 +4,7 @@ import { noise } from 'boundlab';
 import { record } from 'boundlab/functions';
 import { lipschitzOf, meanSquare, plainKernels, roundedUp, varianceBounds } from 'boundlab/internal';
 
-/** The gradient of a uniformly random component. Its properties follow from those of the components. */
+/** The gradient of a uniformly random component. Its properties follow from those of the components. @experimental */
 export const uniformSampling = noise({
   title: 'Uniform sampling of one component',
   satisfies: ['unbiased', 'uniform-sampling'],
@@ -16,6 +16,7 @@ export const uniformSampling = noise({
 /**
  * {@link uniformSampling} of G-Lipschitz components. The variance is at most `G^2`, and the error is at most G plus the
  * Lipschitz constant of the mean.
+ * @experimental
  */
 export const boundedSampling = noise({
   title: 'Uniform sampling of one component with bounded gradients',
@@ -43,6 +44,7 @@ export const boundedSampling = noise({
 /**
  * Uniform sampling of one component with bounded variance. The variance of a sampled gradient is the dissimilarity of the
  * components.
+ * @experimental
  */
 export const boundedVarianceSampling = noise({
   title: 'Uniform sampling of one component with bounded variance',
@@ -58,6 +60,7 @@ export const boundedVarianceSampling = noise({
 /**
  * Uniform sampling of one of several quadratics with a common Hessian. Quadratics of bounded dissimilarity have a common
  * Hessian, so the noise is the same at every point.
+ * @experimental
  */
 export const additiveSampling = noise({
   title: 'Uniform sampling of one of several quadratics with a common Hessian',
@@ -79,6 +82,7 @@ export const additiveSampling = noise({
 /**
  * Uniform sampling of one component under interpolation. Under interpolation, E|g|² <= 2L·(f(x) - f*) <= (L/mu)·|∇f(x)|², where
  * L is the constant of the components.
+ * @experimental
  */
 export const strongGrowthSampling = noise({
   title: 'Uniform sampling of one component under interpolation',

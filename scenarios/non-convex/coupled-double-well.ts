@@ -1,10 +1,11 @@
 import { scenario } from 'boundlab';
-import { list, positive, real, record, ridges, safelyAbove, separable, square, sum } from 'boundlab/functions';
+import { list, positive, real, record, ridges, safelyAbove, separable, square, sumObjective } from 'boundlab/functions';
 import { doubleWell } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i (x_i^2 - 1)^2/4 + coupling/2*sum_i (x_i - x_{i+1})^2`, with the minimum 0 at ±(1, ..., 1) and saddles between.
  * On the initial sublevel set, `x_i^2 <= 1 + 2*sqrt(f0)`, so `L = 2 + 6*sqrt(f0) + 4*coupling`.
+ * @experimental
  */
 export const coupledDoubleWell = scenario({
   title: 'Coupled double wells',
@@ -26,7 +27,7 @@ export const coupledDoubleWell = scenario({
       start,
       minimizer: start.map(() => 1),
       minimum: 0,
-      objective: dim > 1 ? sum([wells, ridges(square, steps, zeros, couplings)]) : wells,
+      objective: dim > 1 ? sumObjective([wells, ridges(square, steps, zeros, couplings)]) : wells,
       constants: { L: safelyAbove(2 + 6 * Math.sqrt(level) + (dim > 1 ? 4 * coupling : 0)) },
     };
   },

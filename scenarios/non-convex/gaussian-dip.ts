@@ -13,6 +13,7 @@ const STEEPEST_CURVATURE = 1.3802;
 /**
  * `f(x) = 1 - exp(-x^2/2)`, with the minimum 0 at 0, L = 1 and `G = exp(-1/2)`. It is flat far away. It increases with |x|, so
  * its sublevel sets are intervals.
+ * @experimental
  */
 export const gaussianDip = scenario({
   title: 'Gaussian dip',

@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab';
 import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functions';
 
-/** `f(x) = -curvature/2*|x|^2`: the unstable directions of a saddle point. */
+/** `f(x) = -curvature/2*|x|^2`: the unstable directions of a saddle point. @experimental */
 export const hilltop = scenario({
   title: 'Hilltop',
   formula: 'f(x) = -curvature/2*|x|^2',

@@ -1,5 +1,5 @@
 import { scenario } from 'boundlab';
-import { type Link, linear, list, mean, real, record, separable, sum } from 'boundlab/functions';
+import { type Link, linear, list, meanObjective, real, record, separable, sumObjective } from 'boundlab/functions';
 import { roundedUp } from 'boundlab/internal';
 
 /** -sqrt(1 + t^2): a hilltop, smooth with constant 1, Lipschitz with constant 1. */
@@ -15,6 +15,7 @@ const hilltop: Link = {
 /**
  * `f_i(w) = -sqrt(1 + w^2) + linearTerms_i*w`. The components are smooth, Lipschitz and nonconvex, and two runs near the maximum
  * separate.
+ * @experimental
  */
 export const hilltops = scenario({
   title: 'Tilted hilltops',
@@ -23,13 +24,13 @@ export const hilltops = scenario({
   instance: record({ linearTerms: list('n', real(-1, 1)), start: real(-1, 1) }, { n: [2, 4] }),
 
   build({ linearTerms, start }) {
-    const components = linearTerms.map((linearTerm) => sum([separable(hilltop, [1]), linear([linearTerm])]));
+    const components = linearTerms.map((linearTerm) => sumObjective([separable(hilltop, [1]), linear([linearTerm])]));
     const average = (all: readonly number[]): number => all.reduce((total, term) => total + term) / all.length;
     const spread = average(linearTerms.map((linearTerm) => (linearTerm - average(linearTerms)) ** 2));
     return {
       dim: 1,
       start: [start],
-      objective: mean(components),
+      objective: meanObjective(components),
       components,
       constants: {
         n: linearTerms.length,

@@ -7,6 +7,7 @@ import { count, sawtooth as piece } from 'boundlab/internal';
  * `teeth` intervals of length `h*u`, and dips at the rate L between them. The minimum is 0 at -u. From the end of a tooth, every
  * step meets the gradient `L*u`.
  *
+ * @experimental
  * @see Abbaszadehpeivasti, de Klerk and Zamani (2022), arXiv:2104.05468.
  */
 export const sawtooth = scenario({

@@ -34,7 +34,7 @@ import { countWork, dot, roundedUp } from 'boundlab/internal';
 
 type Rows = readonly (readonly number[])[];
 
-/** A classifier with bounded output weights `tanh(v_h)` and the logistic loss. Each row is scaled to the length 1. */
+/** A classifier with bounded output weights `tanh(v_h)` and the logistic loss. Each row is scaled to the length 1. @experimental */
 export const tanhNetwork = scenario({
   title: 'Tanh network with bounded output weights',
   formula:

@@ -10,6 +10,7 @@ const TANH_CURVATURE = 0.7699;
  * initial sublevel set, the squared norm of the weights is at most `R^2 = 2*f0/ridge`, and the mean squared residual at most
  * `2*f0`. A residual's gradient has at most the norm `R*|x_i|`, and its Hessian `c_i = |x_i| + 0.77*R*|x_i|^2`. So
  * `L = R^2*mean_i |x_i|^2 + sqrt(2*f0*mean_i c_i^2) + ridge`.
+ * @experimental
  */
 export const twoLayerNetwork = scenario({
   title: 'Two-layer network',

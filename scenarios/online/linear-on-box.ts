@@ -5,6 +5,7 @@ import { linearLosses } from 'boundlab/internal';
 /**
  * The online losses `l_t(x) = <slopes_t, x>` on the box `[-radius, radius]^d`, repeated cyclically. The best fixed decision is
  * the vertex opposite to their sum. `start` is in units of the radius.
+ * @experimental
  */
 export const linearOnBox = scenario({
   title: 'Linear losses on a box',

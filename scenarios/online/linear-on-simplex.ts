@@ -24,7 +24,7 @@ function onSimplex(slopes: readonly (readonly number[])[]): ScenarioProblem {
   };
 }
 
-/** The online losses `l_t(x) = <slopes_t, x>` on the simplex, with entries of either sign. */
+/** The online losses `l_t(x) = <slopes_t, x>` on the simplex, with entries of either sign. @experimental */
 export const linearOnSimplex = scenario({
   title: 'Linear losses on the simplex',
   formula: 'the i-th loss is <slopes_i, x> on the simplex; the slopes repeat',
@@ -39,7 +39,7 @@ export const linearOnSimplex = scenario({
   build: ({ slopes }) => onSimplex(slopes),
 });
 
-/** Prediction with expert advice: `l_t(x) = <losses_t, x>` on the simplex, with losses in [0, 1]. */
+/** Prediction with expert advice: `l_t(x) = <losses_t, x>` on the simplex, with losses in [0, 1]. @experimental */
 export const experts = scenario({
   title: 'Expert advice, losses in [0, 1]',
   formula: 'the i-th loss is <losses_i, x> on the simplex; the losses repeat',

@@ -7,6 +7,7 @@ import { linearLosses } from 'boundlab/internal';
  * The left end is best for C > 2, but a method that forgets the large gradient moves right. The slope is a power of two, so its
  * product with C is exact.
  *
+ * @experimental
  * @see Reddi, Kale and Kumar (2018), arXiv:1904.09237.
  */
 export const reddiLosses = scenario({

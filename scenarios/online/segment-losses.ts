@@ -3,13 +3,14 @@
 import { scenario } from 'boundlab';
 import {
   boxSet,
+  generatedAs,
   type InstanceGenerator,
   type Losses,
   positive,
   record,
   type ScenarioProblem,
 } from 'boundlab/functions';
-import { count, generatedAs, perField, roundedUp, SEGMENT_FIELDS, segmentSequence } from 'boundlab/internal';
+import { count, perField, roundedUp, SEGMENT_FIELDS, segmentSequence } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 type Instance = Readonly<Record<string, number>>;
@@ -111,7 +112,7 @@ function segmentProblem(instance: Instance, mu: number): ScenarioProblem {
   };
 }
 
-/** Linear losses on a cube, started at a vertex. The slopes consist of three geometric segments. */
+/** Linear losses on a cube, started at a vertex. The slopes consist of three geometric segments. @experimental */
 export const segmentLosses = scenario<Instance>({
   title: 'Linear losses with piecewise geometric slopes',
   formula: 'the i-th loss is slopes_i*sum_j x_j for |x_j| <= radius; the slopes repeat',
@@ -122,7 +123,7 @@ export const segmentLosses = scenario<Instance>({
   build: (instance) => segmentProblem(instance, 0),
 });
 
-/** {@link segmentLosses} with `mu*|x|^2/2` added to each loss, where `mu = scale/(distance*kappa)`. */
+/** {@link segmentLosses} with `mu*|x|^2/2` added to each loss, where `mu = scale/(distance*kappa)`. @experimental */
 export const stronglyConvexSegmentLosses = scenario<Instance>({
   title: 'Quadratic losses with piecewise geometric slopes',
   formula: 'the i-th loss is slopes_i*sum_j x_j + mu*|x|^2/2 for |x_j| <= radius; the slopes repeat',

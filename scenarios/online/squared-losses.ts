@@ -28,7 +28,7 @@ function squaredLosses(mu: number, targets: readonly number[]): Losses {
   };
 }
 
-/** Online squared losses with the curvature mu on `[-radius, radius]`. The `targets` and `start` are in units of the radius. */
+/** Online squared losses with the curvature mu on `[-radius, radius]`. The `targets` and `start` are in units of the radius. @experimental */
 export const squaredOnInterval = scenario({
   title: 'Squared losses on an interval',
   formula: 'the i-th loss is mu/2*(x - radius*targets_i)^2 for |x| <= radius; the targets repeat',

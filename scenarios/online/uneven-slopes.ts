@@ -1,14 +1,14 @@
 /** Online losses whose coordinates have very different scales. */
 
 import { scenario } from 'boundlab';
-import { integer, record, type ScenarioProblem } from 'boundlab/functions';
-import { generatedAs } from 'boundlab/internal';
+import { generatedAs, integer, record, type ScenarioProblem } from 'boundlab/functions';
 import { dimension, spread, weightsOf } from '../large/sizes.js';
 import { linearOnBox } from './linear-on-box.js';
 
 /**
  * Linear losses on `[-1, 1]^d`, from the corner (1, ..., 1). The slope of coordinate i is `1.125/i` and `-0.875/i` in turn,
  * so no single step size suits all coordinates.
+ * @experimental
  */
 export const unevenSlopes = scenario({
   title: 'Linear losses with uneven scales',
@@ -19,7 +19,7 @@ export const unevenSlopes = scenario({
   build: ({ d }) => alternatingLosses(Array.from({ length: d }, (_, i) => 1 / (i + 1))),
 });
 
-/** Like {@link unevenSlopes}, with scales that fall geometrically from 1 by the factor `spread`. */
+/** Like {@link unevenSlopes}, with scales that fall geometrically from 1 by the factor `spread`. @experimental */
 export const logSpacedSlopes = scenario({
   title: 'Linear losses with log-spaced scales',
   formula:

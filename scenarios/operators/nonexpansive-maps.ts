@@ -8,6 +8,7 @@ import { PLANES } from '../formulas.js';
 /**
  * A map T that rotates each plane about `center` by one of the `angles`. It is an isometry, so plain iteration does not
  * converge. For a suitable angle, averaged iteration attains its worst rate.
+ * @experimental
  */
 export const rotation = scenario({
   title: 'Rotation, plane by plane',
@@ -38,6 +39,7 @@ export const rotation = scenario({
 /**
  * `T(x) = 2*prox(x) - x` for `sum_i weights_i*|x_i|`, with the fixed point 0. With one weight w and the initial point
  * `(N + 1)*w`, it is the worst case of N steps of Halpern's iteration.
+ * @experimental
  */
 export const reflectedAbsoluteValues = scenario({
   title: 'Reflected proximal map of absolute values',
@@ -65,6 +67,7 @@ export const reflectedAbsoluteValues = scenario({
 /**
  * `T(x) = factor*x`, with the fixed point 0. It gives counterexamples to theorems from which nonexpansiveness is
  * dropped.
+ * @experimental
  */
 export const expansion = scenario({
   title: 'Multiplication by a number',

@@ -34,6 +34,7 @@ function aboutOrigin(
 /**
  * A linear operator that multiplies each of the `planes` by a complex number z with a positive real part, as in a bilinearly
  * coupled saddle problem. It has `mu = min Re(z)`, `L = max |z|`, and the cocoercivity constant `min Re(z)/|z|^2`.
+ * @experimental
  */
 export const stronglyMonotoneField = scenario({
   title: 'Scaling and rotation, plane by plane',
@@ -49,6 +50,7 @@ export const stronglyMonotoneField = scenario({
 /**
  * The operator of the bilinear games `min_u max_v w*u*v`, with one of the `speeds` w in each plane. It is monotone with
  * `<A(x), x> = 0`, the worst case for forward steps, and `L = max |w|`.
+ * @experimental
  */
 export const rotationField = scenario({
   title: 'Rotation field of a bilinear game',
@@ -68,6 +70,7 @@ export const rotationField = scenario({
 /**
  * Two operators A (`first`) and B (`second`) that multiply each plane by a complex number, about a common zero `center`. It
  * certifies the strong monotonicity of A and the cocoercivity of B.
+ * @experimental
  */
 export const normalPair = scenario({
   title: 'Two operators that scale and rotate',
@@ -97,6 +100,7 @@ export const normalPair = scenario({
 /**
  * An operator A like {@link stronglyMonotoneField}, and an operator B like {@link rotationField}, with the same zero. It
  * certifies the strong monotonicity of A and the Lipschitz constant of B.
+ * @experimental
  */
 export const gamePair = scenario({
   title: 'A rotation field and a strongly monotone operator',
@@ -130,6 +134,7 @@ export const gamePair = scenario({
 /**
  * A linear operator that multiplies each of the `planes` by any complex number. It gives counterexamples to theorems
  * from which monotonicity is dropped.
+ * @experimental
  */
 export const linearField = scenario({
   title: 'Expansion and rotation, plane by plane',
@@ -148,6 +153,7 @@ export const linearField = scenario({
 /**
  * The operator of the game `min_u max_v coupling*<u, v>`, with its zero at 0. For alternating methods, use
  * {@link bilinearPlayers}.
+ * @experimental
  */
 export const bilinearGame = scenario({
   title: 'Bilinear game',
@@ -164,7 +170,7 @@ export const bilinearGame = scenario({
   },
 });
 
-/** {@link bilinearGame} with one operator for each player: `A = (coupling*v, 0)` and `B = (0, -coupling*u)`. */
+/** {@link bilinearGame} with one operator for each player: `A = (coupling*v, 0)` and `B = (0, -coupling*u)`. @experimental */
 export const bilinearPlayers = scenario({
   title: 'Bilinear game, one operator for each player',
   formula: 'A(u, v) = (coupling*v, 0), B(u, v) = (0, -coupling*u) for each pair (u, v) = (x_{2j-1}, x_{2j})',

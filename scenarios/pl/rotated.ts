@@ -20,7 +20,7 @@ import {
   safelyBelow,
   separable,
   square,
-  sum,
+  sumObjective,
 } from 'boundlab/functions';
 import { wavySquare } from 'boundlab/internal';
 import { HUBER, REFLECTION } from '../formulas.js';
@@ -46,7 +46,7 @@ const SHARED = [
 
 /** Returns sum_i weights_i*(mu*x_i^2/2 + huber(x_i)), whose curvature drops from 1 + mu to mu at the kink. */
 export const twoCurvatures = (weights: readonly number[], mu: number, kink: number): Objective =>
-  sum([separable(square, weights), separable(huberLink(kink), weights)], [mu, 1]);
+  sumObjective([separable(square, weights), separable(huberLink(kink), weights)], [mu, 1]);
 
 /**
  * Composes f(x) = sum_i weights_i*phi(x_i) with the reflection along `normal`, and derives its constants. phi must
@@ -81,6 +81,7 @@ function reflected(
 /**
  * Rotated sum of Huber functions plus ridge: `f(x) = sum_i weights_i*(mu*y_i^2/2 + huber(y_i, kink))`, y = x reflected along
  * normal.
+ * @experimental
  */
 export const rotatedHuber = scenario({
   title: 'Rotated sum of Huber functions plus ridge',
@@ -94,7 +95,7 @@ export const rotatedHuber = scenario({
     }),
 });
 
-/** Rotated sum of non-convex PL functions: `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2)`, y = x reflected along normal. */
+/** Rotated sum of non-convex PL functions: `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2)`, y = x reflected along normal. @experimental */
 export const rotatedWaves = scenario({
   title: 'Rotated sum of non-convex PL functions',
   formula: `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2), ${REFLECTION}`,

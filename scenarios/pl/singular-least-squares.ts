@@ -20,6 +20,7 @@ const smallestEigenvalueOf = (rows: readonly number[][]): number =>
 /**
  * Underdetermined least squares `f(x) = |A*(x - center)|^2/(2*n)` with n `rows`. It is convex but not strongly convex, and PL
  * with the smallest eigenvalue of `A*A^T/n`. Distances are measured to the center, which is one of many minimizers.
+ * @experimental
  */
 export const singularLeastSquares = scenario({
   title: 'Underdetermined least squares',

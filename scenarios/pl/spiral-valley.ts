@@ -12,6 +12,7 @@ export const SPIRAL_MU = 0.0158;
 /**
  * A PL function in the plane whose valley winds around the minimizer 0. Gradient descent can increase the distance to the
  * minimizer, and the initial point is chosen so that it does. `phase` is its angle from the crest at 0 toward the valley at pi.
+ * @experimental
  */
 export const spiralValley = scenario({
   title: 'PL function with a spiral valley',

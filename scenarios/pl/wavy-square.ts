@@ -14,6 +14,7 @@ export const WAVY_GAMMA = 0.45;
 /**
  * The nonconvex PL function `f(x) = weight*(x^2 + 3*sin(x)^2)`, with the minimum 0 at 0 and `L = 8*weight`.
  *
+ * @experimental
  * @see Karimi, Nutini and Schmidt (2016), arXiv:1608.04636.
  */
 export const wavySquare = scenario({

@@ -6,7 +6,8 @@
  * phi is not convex.
  */
 
-import type { Facts, HalfLine } from 'boundlab/internal';
+import type { HalfLine } from 'boundlab/functions';
+import type { Facts } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 import type { Family, Group } from './families.js';
 import { type Instance, splitRatio, unitLength } from './fields.js';

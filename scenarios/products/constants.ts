@@ -1,6 +1,6 @@
 /** Derives the properties of a product and their constants from the knots and curvatures of its piece. */
-import { safelyAbove, safelyBelow } from 'boundlab/functions';
-import { type Facts, type HalfLine, piecewiseQuadratic } from 'boundlab/internal';
+import { type HalfLine, piecewiseQuadratic, safelyAbove, safelyBelow } from 'boundlab/functions';
+import type { Facts } from 'boundlab/internal';
 import type { Coefficients } from './coefficients.js';
 import { average, countComponents, type Group } from './families.js';
 import { normBound } from './terms.js';

@@ -1,6 +1,6 @@
 /** The fields of an instance of a product. Each is one number with a scaling, so every search can vary it. */
-import { type InstanceGenerator, positive, real, type Scale } from 'boundlab/functions';
-import { count, generatedAs } from 'boundlab/internal';
+import { generatedAs, type InstanceGenerator, positive, real, type Scale } from 'boundlab/functions';
+import { count } from 'boundlab/internal';
 import { factor, fraction, spread } from '../large/sizes.js';
 
 interface FieldDefinition {

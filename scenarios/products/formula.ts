@@ -1,5 +1,5 @@
 /** Prints a product with its numbers, so that a counterexample can be checked by hand. */
-import { type HalfLine, piecewiseQuadratic } from 'boundlab/internal';
+import { type HalfLine, piecewiseQuadratic } from 'boundlab/functions';
 import type { Coefficients } from './coefficients.js';
 import type { Family } from './families.js';
 import type { Term } from './terms.js';

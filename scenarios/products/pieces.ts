@@ -1,6 +1,8 @@
 /** The pieces of products: piecewise quadratic functions phi of one variable, with the global minimum phi(0) = 0. */
+
+import type { HalfLine } from 'boundlab/functions';
 import { safelyAbove } from 'boundlab/functions';
-import type { Facts, HalfLine } from 'boundlab/internal';
+import type { Facts } from 'boundlab/internal';
 import type { FieldName, Row } from './fields.js';
 
 export interface Piece extends Row {

@@ -1,7 +1,7 @@
 /** Losses of a linear unit that is followed by a normalization layer. */
 
 import { scenario } from 'boundlab';
-import { filter, type InstanceGenerator, list, mean, positive, real, record, table } from 'boundlab/functions';
+import { filter, type InstanceGenerator, list, meanObjective, positive, real, record, table } from 'boundlab/functions';
 import { normalizedLinear } from 'boundlab/internal';
 
 interface Data {
@@ -32,7 +32,7 @@ function units({ slopes, variances, start }: Data, epsilon: number) {
   return {
     dim: start.length,
     start,
-    objective: mean(components),
+    objective: meanObjective(components),
     components,
     extraConstants: {
       spread: Math.max(...slopes.map((b) => Math.hypot(...b.map((bi, i) => bi / Math.sqrt(variances[i]))))),
@@ -41,7 +41,7 @@ function units({ slopes, variances, start }: Data, epsilon: number) {
   };
 }
 
-/** The losses of a linear unit with a normalized output. Each is scale invariant. */
+/** The losses of a linear unit with a normalized output. Each is scale invariant. @experimental */
 export const normalizedLinearUnits = scenario({
   title: 'Normalized linear units',
   formula: 'f_i(x) = -<slopes_i, x>/sqrt(sum_j variances_j*x_j^2)',
@@ -56,7 +56,7 @@ export const normalizedLinearUnits = scenario({
   },
 });
 
-/** {@link normalizedLinearUnits} with 0.1 added to the variance, as implementations add a constant. It is not scale invariant. */
+/** {@link normalizedLinearUnits} with 0.1 added to the variance, as implementations add a constant. It is not scale invariant. @experimental */
 export const guardedLinearUnits = scenario({
   title: 'Normalized linear units, with 0.1 added to the variance',
   formula: 'f_i(x) = -<slopes_i, x>/sqrt(0.1 + sum_j variances_j*x_j^2)',

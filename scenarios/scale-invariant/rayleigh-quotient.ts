@@ -2,7 +2,7 @@ import { scenario } from 'boundlab';
 import { filter, generic, list, real, record } from 'boundlab/functions';
 import { dot, roundedUp } from 'boundlab/internal';
 
-/** The scale-invariant function `f(w) = sum_i spectrum_i*w_i^2/|w|^2`. */
+/** The scale-invariant function `f(w) = sum_i spectrum_i*w_i^2/|w|^2`. @experimental */
 export const rayleighQuotient = scenario({
   title: 'Rayleigh quotient',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/|x|^2',

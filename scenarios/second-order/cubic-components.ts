@@ -1,12 +1,24 @@
 /** A finite sum of strongly convex components with Lipschitz Hessians, for stochastic Newton methods. */
 
 import { scenario } from 'boundlab';
-import { integer, linear, list, mean, positive, real, record, safelyAbove, sum, table } from 'boundlab/functions';
+import {
+  integer,
+  linear,
+  list,
+  meanObjective,
+  positive,
+  real,
+  record,
+  safelyAbove,
+  sumObjective,
+  table,
+} from 'boundlab/functions';
 import { cubicSum, meanSquare } from 'boundlab/internal';
 
 /**
  * `f_i(x) = sum_j (curvatures_ij/2*x_j^2 + M_i/6*|x_j|^3) + <t_i, x>`. The t_i are the cyclic differences of the integer
  * `linearTerms`, so the minimizer 0 of the mean need not minimize any component.
+ * @experimental
  */
 export const cubicComponents = scenario({
   title: 'Quadratics plus cubics, with different minimizers',
@@ -45,8 +57,8 @@ export const cubicComponents = scenario({
       start,
       minimizer: start.map(() => 0),
       minimum: 0,
-      objective: mean(pieces),
-      components: pieces.map((piece, i) => sum([piece, linear(tilts[i])])),
+      objective: meanObjective(pieces),
+      components: pieces.map((piece, i) => sumObjective([piece, linear(tilts[i])])),
       newton(A, x, g, out) {
         for (let j = 0; j < start.length; j++) {
           const terms = M.map((cubic, i) => A.add(A.of(curvatures[i][j]), A.mul(A.of(cubic), A.abs(x[j]))));

@@ -4,6 +4,7 @@ import { generic, positive, real, record } from 'boundlab/functions';
 /**
  * `f(x) = mu/2*x^2 + |x|^(2 + p)/((1 + p)*(2 + p))` for 0 < p < 1. Its second derivative `mu + |x|^p` is Hölder continuous, but
  * not Lipschitz at the minimizer 0.
+ * @experimental
  */
 export const holderHessian = scenario({
   title: 'Strongly convex with a second derivative that is not Lipschitz',

@@ -5,6 +5,7 @@ import { factor, fraction, magnitude } from '../large/sizes.js';
 /**
  * A multiple of |x| whose kink is rounded: `f''(x) = M*max(0, w - |x|)` with w = width*D. The slope is `M*w^2/2`, so a
  * regularized Newton step has a length of about w, and the gap after D/w steps is of the order `M*D^3/k^2`.
+ * @experimental
  */
 export const roundedKink = scenario({
   title: 'Absolute value with a cubic kink',

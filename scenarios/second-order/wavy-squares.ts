@@ -18,6 +18,7 @@ import { WAVY_MU } from '../pl/wavy-square.js';
 /**
  * The non-convex PL function `f(x) = sum_i weights_i*(x_i^2 + 3*sin(x_i)^2)`. Its Hessian is diagonal with the entries
  * `weights_i*(2 + 6*cos(2*x_i))`, and so is Lipschitz with 12 times the largest weight.
+ * @experimental
  */
 export const wavySquares = scenario({
   title: 'Non-convex PL function with known curvature',

@@ -28,6 +28,7 @@ function radius(spectrum: readonly number[], normal: readonly number[], start: r
 /**
  * `f(x) = sum_i spectrum_i/2*y_i^2`, where y is x reflected along `normal`. Its coordinate smoothness constants can be smaller
  * than L, which coordinate descent exploits.
+ * @experimental
  */
 export const coordinateQuadratic = scenario({
   title: 'Reflected quadratic with known curvatures along its coordinates',

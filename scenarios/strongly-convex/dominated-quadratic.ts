@@ -4,6 +4,7 @@ import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functi
 /**
  * A diagonal quadratic with the simple largest eigenvalue h, and other eigenvalues that are well below h. `topError` is the nonzero
  * initial error along the top eigenvector, and `otherErrors` has the other errors.
+ * @experimental
  */
 export const dominatedQuadratic = scenario({
   title: 'Quadratic with one steepest direction',

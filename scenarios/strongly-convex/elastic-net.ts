@@ -11,7 +11,7 @@ import {
   record,
   safelyAbove,
   shifted,
-  sum,
+  sumObjective,
   table,
 } from 'boundlab/functions';
 import { sumOfSquares } from 'boundlab/internal';
@@ -20,6 +20,7 @@ import { LASSO_TERM } from '../formulas.js';
 /**
  * {@link lasso} with `ridge/2*|x - c|^2` added to the smooth part, which then has `mu = ridge` and
  * `L = ridge + lambda_max(A^T*A)`.
+ * @experimental
  */
 export const elasticNet = scenario({
   title: 'Elastic net',
@@ -47,7 +48,7 @@ export const elasticNet = scenario({
       start,
       minimizer: solution,
       minimum: 0,
-      objective: sum([shifted(sum([sumOfSquares(rows, 1), penalty]), solution), linear(slope)]),
+      objective: sumObjective([shifted(sumObjective([sumOfSquares(rows, 1), penalty]), solution), linear(slope)]),
       proximal: l1Norm(weight),
       constants: { mu: ridge, L: safelyAbove(ridge + largestCurvature(rows)) },
     };

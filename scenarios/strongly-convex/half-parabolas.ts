@@ -1,8 +1,7 @@
 /** The strongly convex problem of the survey. It is not quadratic, since many methods are better on quadratics. */
 
 import { scenario } from 'boundlab';
-import { positive, record, safelyBelow, separable } from 'boundlab/functions';
-import { generatedAs, piecewiseQuadratic } from 'boundlab/internal';
+import { generatedAs, piecewiseQuadratic, positive, record, safelyBelow, separable } from 'boundlab/functions';
 import { COMPONENTS, EXTRA_WEIGHT, TILTED, WEIGHTED, withTilts, withWeights } from '../large/components.js';
 import { alternatingPoint, dimension, weightsOf } from '../large/sizes.js';
 
@@ -14,6 +13,7 @@ const phi = piecewiseQuadratic({ knots: [], curvatures: [1 / 2] }, { knots: [], 
 /**
  * A sum of d parabolas that are half as steep on the right, with L = 1, mu = 1/kappa and the initial distance 1.
  * For an even d, the initial point has both extreme curvatures.
+ * @experimental
  */
 export const halfParabolas = scenario({
   title: 'Parabolas with unequal halves',
@@ -35,7 +35,7 @@ export const halfParabolas = scenario({
   },
 });
 
-/** {@link halfParabolas} as the mean of n components that differ by linear terms. */
+/** {@link halfParabolas} as the mean of n components that differ by linear terms. @experimental */
 export const tiltedHalfParabolas = scenario({
   title: 'Parabolas with unequal halves, with tilted components',
   formula: `${TILTED}; ${FORMULA}`,
@@ -54,7 +54,7 @@ export const tiltedHalfParabolas = scenario({
   build: (instance) => withTilts(halfParabolas.build(instance), instance),
 });
 
-/** {@link halfParabolas} as the mean of n components that differ in their curvatures and by linear terms. */
+/** {@link halfParabolas} as the mean of n components that differ in their curvatures and by linear terms. @experimental */
 export const weightedHalfParabolas = scenario({
   title: 'Parabolas with unequal halves, with weighted components',
   formula: `${WEIGHTED}; ${FORMULA}`,

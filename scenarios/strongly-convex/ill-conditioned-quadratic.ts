@@ -6,6 +6,7 @@ import { pow } from 'boundlab/math';
 /**
  * A diagonal quadratic in d dimensions whose eigenvalues form a geometric progression from L/kappa to L, for kappa up to a
  * million. Every initial coordinate is `start`.
+ * @experimental
  */
 export const illConditionedQuadratic = scenario({
   title: 'Ill-conditioned quadratic',

@@ -1,10 +1,11 @@
 import { scenario } from 'boundlab';
-import { list, positive, real, record, separable, sum } from 'boundlab/functions';
+import { list, positive, real, record, separable, sumObjective } from 'boundlab/functions';
 import { halfSquare } from 'boundlab/internal';
 
 /**
  * A separable function with the second derivative `curvature` for positive coordinates, and `low` times that for negative ones.
  * Noise biases the mean of SGD toward the flat side.
+ * @experimental
  */
 export const lopsidedSquare = scenario({
   title: 'Parabolas that are flatter on one side',
@@ -22,7 +23,7 @@ export const lopsidedSquare = scenario({
       start,
       minimizer: start.map(() => 0),
       minimum: 0,
-      objective: sum([
+      objective: sumObjective([
         separable(
           halfSquare(1),
           start.map(() => curvature),

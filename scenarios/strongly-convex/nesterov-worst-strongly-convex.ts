@@ -8,6 +8,7 @@ import { pow } from 'boundlab/math';
  * `y_i = x_i - q^i`, `L = kappa*mu` and `q = (sqrt(kappa) - 1)/(sqrt(kappa) + 1)`. T is tridiagonal with (-1, 2, -1), except for
  * `T_dd = 2 - q`. The initial point is 0.
  *
+ * @experimental
  * @see Nesterov (2018), "Lectures on convex optimization", Section 2.1.4.
  */
 export const nesterovWorstStronglyConvex = scenario({

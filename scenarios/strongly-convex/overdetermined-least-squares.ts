@@ -9,7 +9,7 @@ import {
   safelyBelow,
   shifted,
   smallestCurvature,
-  sum,
+  sumObjective,
   table,
 } from 'boundlab/functions';
 import { constant, sumOfSquares, sumOfSquaresHessian } from 'boundlab/internal';
@@ -20,6 +20,7 @@ const smallestEigenvalueOf = (rows: readonly number[][]): number => safelyBelow(
 /**
  * `f(x) = |A*(x - center)|^2/(2*n) + residual` with at least as many `rows` n as unknowns. L and mu are the extreme eigenvalues
  * of `A^T*A/n`, rounded outward.
+ * @experimental
  */
 export const overdeterminedLeastSquares = scenario({
   title: 'Overdetermined least squares',
@@ -46,7 +47,7 @@ export const overdeterminedLeastSquares = scenario({
       start,
       minimizer: center,
       minimum: residual,
-      objective: sum([shifted(sumOfSquares(rows, share), center), constant(center.length, residual)]),
+      objective: sumObjective([shifted(sumOfSquares(rows, share), center), constant(center.length, residual)]),
       hessian: sumOfSquaresHessian(rows, share),
       constants: { mu: smallestEigenvalueOf(rows), L: safelyAbove(largestCurvature(rows) / rows.length) },
     };

@@ -8,7 +8,7 @@ import {
   record,
   safelyAbove,
   shifted,
-  sum,
+  sumObjective,
   table,
 } from 'boundlab/functions';
 import { logisticDivergence } from 'boundlab/internal';
@@ -17,6 +17,7 @@ import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 /**
  * {@link plantedLogistic} with a ridge term, and a linear term that keeps the minimum 0 at `center`. It has `mu = ridge` and
  * `L = ridge + lambda_max(mean_i a_i*a_i^T)/4`.
+ * @experimental
  */
 export const plantedRegularizedLogistic = scenario({
   title: 'Ridge-regularized logistic regression',
@@ -43,7 +44,7 @@ export const plantedRegularizedLogistic = scenario({
       start,
       minimizer: center,
       minimum: 0,
-      objective: shifted(sum([loss, penalty]), center),
+      objective: shifted(sumObjective([loss, penalty]), center),
       constants: { mu: ridge, L: safelyAbove(ridge + largestCurvature(rows, share)), d: center.length },
     };
   },

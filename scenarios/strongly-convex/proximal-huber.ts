@@ -4,7 +4,7 @@
  */
 
 import { scenario } from 'boundlab';
-import { boxSet, huberLink, linear, list, positive, real, record, safelyAbove, sum } from 'boundlab/functions';
+import { boxSet, huberLink, linear, list, positive, real, record, safelyAbove, sumObjective } from 'boundlab/functions';
 import { boxCorner } from 'boundlab/internal';
 import { HUBER } from '../formulas.js';
 import { twoCurvatures } from '../pl/rotated.js';
@@ -14,6 +14,7 @@ const SHAPE = { mu: positive(0.01, 10), kink: positive(0.01, 10) };
 /**
  * Huber function plus ridge on a box, with the minimizer in a corner:
  * `f(x) = sum_i mu*x_i^2/2 + huber(x_i, kink) + slope_i*x_i for 0 <= x_i <= side`.
+ * @experimental
  */
 export const huberOnBox = scenario({
   title: 'Huber function plus ridge on a box, with the minimizer in a corner',
@@ -40,7 +41,7 @@ export const huberOnBox = scenario({
       start: start.map((position) => side * position),
       minimizer: constant(0),
       minimum: 0,
-      objective: sum([twoCurvatures(constant(1), mu, kink), linear(slope)]),
+      objective: sumObjective([twoCurvatures(constant(1), mu, kink), linear(slope)]),
       proximal: boxSet(constant(0), constant(side)),
       linearMinimizer: boxCorner(constant(0), constant(side)),
       constants: { mu, L: safelyAbove(1 + mu), Dinf: side, diam: diameter, R: diameter },
@@ -48,7 +49,7 @@ export const huberOnBox = scenario({
   },
 });
 
-/** Huber function plus ridge, with its proximal operator: `f(x) = sum_i mu*x_i^2/2 + huber(x_i, kink)`. */
+/** Huber function plus ridge, with its proximal operator: `f(x) = sum_i mu*x_i^2/2 + huber(x_i, kink)`. @experimental */
 export const proximableHuber = scenario({
   title: 'Huber function plus ridge, with its proximal operator',
   formula: `f(x) = sum_i (mu*x_i^2/2 + huber(x_i, kink)), ${HUBER}`,

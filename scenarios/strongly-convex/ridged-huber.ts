@@ -1,10 +1,11 @@
 import { scenario } from 'boundlab';
-import { diagonalQuadratic, huberLink, positive, real, record, separable, sum } from 'boundlab/functions';
+import { diagonalQuadratic, huberLink, positive, real, record, separable, sumObjective } from 'boundlab/functions';
 import { HUBER } from '../formulas.js';
 
 /**
  * `f(x) = mu/2*x^2 + (L - mu)*huber(x, kink)`, with the curvature L up to the kink and mu beyond. Methods that estimate the
  * curvature from their last step can cycle on it.
+ * @experimental
  */
 export const ridgedHuber = scenario({
   title: 'Huber function plus ridge',
@@ -18,7 +19,10 @@ export const ridgedHuber = scenario({
     start: [start],
     minimizer: [0],
     minimum: 0,
-    objective: sum([diagonalQuadratic([mu]), separable(huberLink(kink), [(L - mu) * (1 - 2 * Number.EPSILON)])]),
+    objective: sumObjective([
+      diagonalQuadratic([mu]),
+      separable(huberLink(kink), [(L - mu) * (1 - 2 * Number.EPSILON)]),
+    ]),
     constants: { mu, L },
   }),
 });

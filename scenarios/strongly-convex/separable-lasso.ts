@@ -9,13 +9,14 @@ import {
   real,
   record,
   shifted,
-  sum,
+  sumObjective,
 } from 'boundlab/functions';
 import { LASSO_TERM } from '../formulas.js';
 
 /**
  * {@link lasso} with the diagonal Hessian `spectrum`, so that both parts have a proximal step. L and mu are the extreme
  * eigenvalues.
+ * @experimental
  */
 export const separableLasso = scenario({
   title: 'Separable lasso',
@@ -36,7 +37,7 @@ export const separableLasso = scenario({
   build({ spectrum, weight, support, values, dual, start }) {
     const solution = values.map((value, i) => support[i] * value + 0);
     const slope = solution.map((c, i) => -weight * (Math.sign(c) || dual[i]));
-    const objective = sum([shifted(diagonalQuadratic(spectrum), solution), linear(slope)]);
+    const objective = sumObjective([shifted(diagonalQuadratic(spectrum), solution), linear(slope)]);
     const proximal = l1Norm(weight);
     return {
       dim: solution.length,

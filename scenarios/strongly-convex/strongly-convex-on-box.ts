@@ -9,13 +9,14 @@ import {
   real,
   record,
   ridges,
-  sum,
+  sumObjective,
 } from 'boundlab/functions';
 import { roundedUp } from 'boundlab/internal';
 
 /**
  * The nonsmooth strongly convex function `f(x) = sum_i (mu/2*x_i^2 + kink*|x_i| + asymmetry*kink*x_i)` on the box
  * `[-radius, radius]^d`, with the minimizer 0. `start` is in units of the radius.
+ * @experimental
  */
 export const stronglyConvexOnBox = scenario({
   title: 'Strongly convex with a kink, on a box',
@@ -50,7 +51,7 @@ export const stronglyConvexOnBox = scenario({
       start: start.map((s) => radius * s),
       minimizer: all(0),
       minimum: 0,
-      objective: sum(
+      objective: sumObjective(
         [diagonalQuadratic(all(mu)), ridges(absolute(), axes), linear(all(asymmetry * kink))],
         [1, kink, 1],
       ),

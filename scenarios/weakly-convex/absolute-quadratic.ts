@@ -15,6 +15,7 @@ import { lengthOf, absoluteQuadratic as link } from 'boundlab/internal';
 /**
  * `f(x) = sum_i weights_i*|x_i^2 - root^2|` on the box with the half-width `side = boxRatio*root`, started at `side*relativeStart`. It
  * is weakly convex with twice the largest weight, and `G = 2*side*|weights|`.
+ * @experimental
  */
 export const absoluteQuadratic = scenario({
   title: 'Absolute value of a quadratic, on a box',

@@ -16,6 +16,7 @@ import { lengthOf, minimaxConcave, penaltyFlow, separableFlow } from 'boundlab/i
  * `f(x) = sum_i weights_i*p(x_i)`, where `p(t) = |t| - t^2/(2*width)` up to `|t| = width`, and p is constant beyond. It is
  * weakly convex with `max_i weights_i/width`, and `G = |weights|`.
  *
+ * @experimental
  * @see Zhang (2010), "Nearly unbiased variable selection under minimax concave penalty".
  */
 export const minimaxConcavePenalty = scenario({

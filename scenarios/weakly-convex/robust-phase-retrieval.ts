@@ -9,6 +9,7 @@ const SIDE = 3;
  * `f(x) = mean_i |<a_i, x>^2 - <a_i, signal>^2|` for the `rows` a_i, on the box `|x_j| <= 3`. It is weakly convex with
  * `2*lambda_max(mean_i a_i*a_i^T)`, and `G = 6*sqrt(d)*mean_i |a_i|^2`.
  *
+ * @experimental
  * @see Davis and Drusvyatskiy (2019), arXiv:1803.06523.
  */
 export const robustPhaseRetrieval = scenario({

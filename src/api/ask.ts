@@ -24,7 +24,7 @@ import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handb
 /** Stores solved worst cases by key, so that an interrupted `ask` can resume. A `Map` is one. */
 export type WorstCaseCache = ResultCache;
 
-/** The options of {@link ask}. */
+/** The options of {@link ask}. @experimental */
 export interface AskOptions extends UserDefinitions {
   /** The index of the claim, from 0. Default: every claim with a `?`, or else the first claim. */
   readonly claimIndex?: number;
@@ -38,7 +38,7 @@ export interface AskOptions extends UserDefinitions {
   readonly cache?: WorstCaseCache;
 }
 
-/** One answer of {@link ask}: the inferred formula and the evidence for it. */
+/** One answer of {@link ask}: the inferred formula and the evidence for it. @experimental */
 export interface AskResult extends Answer {
   /** `failed` if the theorem's bound was refuted; `inconclusive` if that is undecided or no formula was found. */
   readonly outcome: 'passed' | 'failed' | 'inconclusive';
@@ -56,6 +56,7 @@ const OPTION_NAMES = ['claimIndex', 'set', 'steps', 'proof', 'cache'];
  * Solves the PEP at sample points, fits a formula, certifies it at one point, and searches for a proof. If the theorem
  * has no `?`, the formula is compared with its bound (see `published`).
  *
+ * @experimental
  * @param theorem - The id of a handbook theorem, or a theorem.
  * @param options - The claim, the fixed values, and whether to search for a proof.
  * @param control - Receives each solved PEP and each step of the proof search, and can cancel.

@@ -25,7 +25,7 @@ import type { Scalar } from '../numerics/spaces/space.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import { measuresIn, observeKnown, WITHHELD, WITHHELD_VECTOR, Withheld } from './solvers/withheldIterates.js';
 
-/** The options of {@link bound}. */
+/** The options of {@link bound}. @experimental */
 export interface BoundOptions extends UserDefinitions {
   /** The index of the claim. Default 0. */
   readonly claimIndex?: number;
@@ -33,7 +33,7 @@ export interface BoundOptions extends UserDefinitions {
   readonly ignoreAssumptions?: boolean;
 }
 
-/** The result of {@link bound}: one value of the right side for each list entry. */
+/** The result of {@link bound}: one value of the right side for each list entry. @experimental */
 export interface BoundResult {
   readonly schema: 'boundlab/bound@1';
   readonly id: string;
@@ -48,6 +48,7 @@ type Values = Readonly<Record<string, number>>;
 /**
  * Evaluates the right side of a claim in float64.
  *
+ * @experimental
  * @param symbols - Values of k, the constants and the free parameters. Lists must have the same length.
  * @throws {@link InstanceError} if a symbol is unknown or missing, or a parameter is outside its range.
  * @example

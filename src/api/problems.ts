@@ -28,7 +28,7 @@ import { libraryWith, type TheoremId, type UserDefinitions, type UserProblem } f
 /** Identifies an objective function and its initial point, as `boundlab run --scenario NAME --instance JSON` does. */
 export type ProblemReference = Pick<NamedInstance, 'scenario' | 'instance'>;
 
-/** An objective function with its initial point, minimizer and constants, as plain data. */
+/** An objective function with its initial point, minimizer and constants, as plain data. @experimental */
 export interface ProblemDescription extends ProblemReference {
   readonly schema: 'boundlab/problem@1';
   /** The title of the scenario. */
@@ -98,7 +98,7 @@ export function copyProblem<T extends ProblemDescription>(problem: T): T {
   return Object.fromEntries(Object.entries(problem).map(([name, value]) => [name, structuredClone(value)])) as T;
 }
 
-/** The oracles of a problem that minimizes f + h. A vector has `dimension` entries and is not modified. */
+/** The oracles of a problem that minimizes f + h. A vector has `dimension` entries and is not modified. @experimental */
 export interface Oracles {
   /** f(x), without h. */
   value(x: ArrayLike<number>): number;
@@ -115,6 +115,7 @@ export interface Oracles {
 /**
  * Returns the functions of a problem, which throw an {@link InstanceError} for a vector of the wrong length.
  *
+ * @experimental
  * @example
  * const [problem] = testProblems('momentum/nesterov-convex', { count: 1 });
  * oracles(problem).gradient(problem.start);

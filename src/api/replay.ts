@@ -19,7 +19,7 @@ export interface ReplayResult extends Replay {
   readonly passed: boolean;
 }
 
-/** A test case for {@link replay}, with the claim and the iteration to evaluate. */
+/** A test case for {@link replay}, with the claim and the iteration to evaluate. @experimental */
 export interface ReplayOptions extends TestCaseOptions, SamplingOptions, UserDefinitions {
   /** The indices to compare at, such as `{ k: 3 }`. Default: where measured/bound is largest. */
   readonly at?: Readonly<Record<string, number>>;
@@ -36,6 +36,7 @@ export interface ReplayOptions extends TestCaseOptions, SamplingOptions, UserDef
 /**
  * Recomputes a counterexample, or any complete test case, with the theorem as it is now.
  *
+ * @experimental
  * @param testCase - The `counterexample` of a verdict, or an instance with values for all parameters.
  * @throws {@link InstanceError} if the test case is incomplete or does not satisfy the theorem's conditions.
  * @example

@@ -39,7 +39,7 @@ export const PROOF_SCHEMA: ProofFile['schema'] = 'boundlab/proof@2';
 
 class MalformedProof extends Error {}
 
-/** The options of {@link verify}. */
+/** The options of {@link verify}. @experimental */
 export interface VerifyOptions extends UserDefinitions {
   /** The theorem that the file is about, if it is not in the handbook. */
   readonly theorem?: Theorem;
@@ -78,7 +78,7 @@ export interface ProofVerification extends Verification {
   readonly shows?: readonly string[];
 }
 
-/** The result of {@link verify}, for a certificate or for a proof file. */
+/** The result of {@link verify}, for a certificate or for a proof file. @experimental */
 export type VerificationResult = (CertificateVerification | ProofVerification) & {
   /** Whether the command would exit with 0 for this result. */
   readonly passed: boolean;
@@ -87,6 +87,7 @@ export type VerificationResult = (CertificateVerification | ProofVerification) &
 /**
  * Checks a certificate or a proof file in exact arithmetic, and then that it is about the theorem that it names.
  *
+ * @experimental
  * @param file - The text of the file, or `files.certificate` of {@link worstCase}, or `files.proof` of {@link prove}.
  * @param options - The theorem, if it is not in the handbook.
  * @param control - Can cancel before the check starts.

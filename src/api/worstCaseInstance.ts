@@ -10,6 +10,7 @@ import { floatField } from '../numerics/spaces/float64.js';
 /**
  * Returns the worst convex function for the last iterate of the subgradient method with a schedule, for G = D = 1.
  *
+ * @experimental
  * @param schedule - The step size in units of D/G, as a formula in k, T and other symbols.
  * @param symbols - The values of T and the other symbols.
  * @example

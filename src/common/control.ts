@@ -1,6 +1,6 @@
 /** The last argument of every use case: how a caller follows and cancels long work. */
 
-/** A report on the progress of long work. */
+/** A report on the progress of long work. @experimental */
 export interface Progress {
   /** The current step in a few words, such as 'random tests' or 'solving the PEP at k = 5'. */
   readonly message: string;
@@ -12,7 +12,7 @@ export interface Progress {
   readonly fraction?: number;
 }
 
-/** The last argument of a long computation, with which the caller follows its progress and cancels it. */
+/** The last argument of a long computation, with which the caller follows its progress and cancels it. @experimental */
 export interface Control {
   readonly onProgress?: (progress: Progress) => void;
   /** An AbortSignal. Use cases are synchronous, and test it whenever they report progress. */

@@ -7,6 +7,7 @@ const EULER = 0.5772156649015329;
 /**
  * Returns the chi-squared distribution with k degrees of freedom, for a positive integer k.
  *
+ * @experimental
  * @throws RangeError for any other k.
  * @example
  * chiSquare(2).atLeast(2); // 0.367879

@@ -3,6 +3,7 @@
 /**
  * Computes the inner product of two vectors of the same length, adding the terms in order.
  *
+ * @experimental
  * @example
  * dot([1, 2], [3, 4]); // 11
  */

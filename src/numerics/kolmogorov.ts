@@ -5,6 +5,7 @@ import { pow } from './pow.js';
 /**
  * Computes `P(D_n < t)` for the Kolmogorov-Smirnov statistic of n samples. The absolute error is about 1e-13 for n up to 100.
  *
+ * @experimental
  * @example
  * kolmogorov(1, 0.75); // 0.5
  * @see Marsaglia, Tsang and Wang (2003), "Evaluating Kolmogorov's distribution".

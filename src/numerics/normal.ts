@@ -17,6 +17,7 @@ function upperTail(x: number): number {
 /**
  * Computes P(X <= x) for a standard normal X. The relative error is below 1e-13 until the result underflows near x = -37.5.
  *
+ * @experimental
  * @example
  * normalCdf(1); // 0.841345
  * @see Abramowitz and Stegun (1964), Handbook of Mathematical Functions, 26.2.11 and 26.2.14.

@@ -37,6 +37,7 @@ const POWERS_OF_TWO = Float64Array.from({ length: 2 * MAX_SHIFT + 1 }, (_, i) =>
  * Computes `base ** exponent`, with the same result in every version of Node.js. Use it in scenarios and computations, so that
  * a seed gives the same verdict everywhere.
  *
+ * @experimental
  * @returns The power, with an error of about half a unit in the last place. Zeros, infinities and NaN are treated as by `**`.
  * @example
  * pow(16, 0.25); // 2

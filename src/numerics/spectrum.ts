@@ -11,6 +11,7 @@ const decompose = (matrix: Rows): EigenvalueDecomposition => new EigenvalueDecom
 /**
  * Computes the eigenvalues of a square matrix whose eigenvalues are all real, in ascending order.
  *
+ * @experimental
  * @example
  * realEigenvalues([[3, 1], [0, 2]]); // [2, 3]
  */

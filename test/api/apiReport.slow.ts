@@ -2,7 +2,15 @@
 import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { formulasIn, read } from '../docs/pages.js';
-import { checker, ENTRY_POINTS, type Export, examplesOf, isExperimental, isPromised, PROMISED_VALUES } from './publicApi.js';
+import {
+  checker,
+  ENTRY_POINTS,
+  type Export,
+  examplesOf,
+  isExperimental,
+  isPromised,
+  PROMISED_VALUES,
+} from './publicApi.js';
 
 const IN_PROMISE = new Set(formulasIn(read('docs/reference/promise.md')));
 
@@ -35,7 +43,9 @@ function describeExport({ name, symbol }: Export): string[] {
 it('has the API of the committed report (`npm run update -- reference` updates it)', async () => {
   const sections = ENTRY_POINTS.flatMap(({ name, exports }) => {
     const promised = exports.filter(({ symbol }) => !isExperimental(symbol));
-    const lines = CATALOGUES.includes(name) ? promised.map((exported) => exported.name) : promised.flatMap(describeExport);
+    const lines = CATALOGUES.includes(name)
+      ? promised.map((exported) => exported.name)
+      : promised.flatMap(describeExport);
     return lines.length > 0 ? `# ${name}\n\n${lines.join('\n')}\n` : [];
   });
   // A new theorem or assumption does not change the API.
@@ -43,26 +53,33 @@ it('has the API of the committed report (`npm run update -- reference` updates i
   await expect(report).toMatchFileSnapshot('api-report.txt');
 });
 
-it.each(ENTRY_POINTS)('marks each value of $name as @experimental, unless it is promised', ({ name: entry, exports }) => {
-  const values = exports.filter(({ symbol }) => symbol.flags & ts.SymbolFlags.Value);
-  const unmarked = values.filter(({ symbol }) => !isExperimental(symbol)).map(({ name }) => name);
-  const listed = PROMISED_VALUES.filter(([other]) => other === entry).map(([, name]) => name);
-  expect(unmarked.filter((name) => !isPromised(entry, name))).toEqual([]);
-  expect(unmarked).toEqual(expect.arrayContaining(listed));
-});
+it.each(ENTRY_POINTS)(
+  'marks each value of $name as @experimental, unless it is promised',
+  ({ name: entry, exports }) => {
+    const values = exports.filter(({ symbol }) => symbol.flags & ts.SymbolFlags.Value);
+    const unmarked = values.filter(({ symbol }) => !isExperimental(symbol)).map(({ name }) => name);
+    const listed = PROMISED_VALUES.filter(([other]) => other === entry).map(([, name]) => name);
+    expect(unmarked.filter((name) => !isPromised(entry, name))).toEqual([]);
+    expect(unmarked).toEqual(expect.arrayContaining(listed));
+  },
+);
 
 it('marks each field of a theorem as @experimental, unless it is promised', () => {
   const [{ exports }] = ENTRY_POINTS;
   const spec = checker.getDeclaredTypeOfSymbol(exports.find(({ name }) => name === 'UserSpec')!.symbol);
   const [sentence] = /(?<=A theorem has the \[fields).*?\.\n/s.exec(read('docs/reference/promise.md'))!;
-  const unmarked = checker.getPropertiesOfType(spec).filter((field) => !isExperimental(field) && field.name !== 'boundCode');
+  const unmarked = checker
+    .getPropertiesOfType(spec)
+    .filter((field) => !isExperimental(field) && field.name !== 'boundCode');
   // The type of `assumes` depends on the call, since it names the constants of a bound function.
   expect(['assumes', ...unmarked.map(({ name }) => name)].sort()).toEqual(formulasIn(sentence).sort());
 });
 
 it('gives a name one meaning in all entry points', () => {
   const all = ENTRY_POINTS.flatMap(({ exports }) => exports);
-  const ambiguous = all.filter(({ name, symbol }) => all.some((other) => other.name === name && other.symbol !== symbol));
+  const ambiguous = all.filter(({ name, symbol }) =>
+    all.some((other) => other.name === name && other.symbol !== symbol),
+  );
   expect(ambiguous.map(({ name }) => name)).toEqual([]);
 });
 

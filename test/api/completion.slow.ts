@@ -14,7 +14,7 @@ const CASES = [
   ["Problem.fromScenario('|')", 'convex/huber'],
   ["reproduce('gd:pl', { measure: '|' })", 'dist'],
   ['heavyBall({ | })', 'beta'],
-  ["method('|')", 'heavyBall'],
+  ["loadMethod('|')", 'heavyBall'],
   ["loadMethod('heavyBall').at({ | })", 'beta'],
   ["expect(0).toMatchIterates('|')", 'heavyBall'],
   ["expect(0).toMatchIterates('heavyBall', { set: { | } })", 'beta'],
@@ -27,10 +27,11 @@ const file = pathOf('test/api/editor.ts');
 const text = [
   "import { expect } from 'vitest';",
   "import { problems, property } from '../../src/fastCheck.js';",
-  "import { check, loadMethod, loadTheorem, method, Problem, reproduce } from '../../src/index.js';",
+  "import { check, loadMethod, loadTheorem, Problem, reproduce, theorem } from '../../src/index.js';",
   "import { heavyBall } from '../../src/methods.js';",
   "import '../../src/vitest.js';",
   ...CASES.map(([line]) => `${line.replace('|', '')};`),
+  "theorem({ asumes: ['convex'], method: heavyBall, claim: 'gap <= 1' });",
 ].join('\n');
 
 const service = ts.createLanguageService({
@@ -47,4 +48,9 @@ it.each(CASES)('completes %s with %s', { tags: 'release' }, (line, expected) => 
   const position = text.indexOf(line.replace('|', '')) + line.indexOf('|');
   const entries = service.getCompletionsAtPosition(file, position, {})?.entries ?? [];
   expect(entries.map(({ name }) => name)).toContain(expected);
+});
+
+it('names a misspelled field of a theorem', () => {
+  const errors = service.getSemanticDiagnostics(file).filter(({ start }) => start === text.indexOf('asumes'));
+  expect(errors.map(({ messageText }) => messageText)).toEqual([expect.stringMatching(/'asumes'.*'assumes'\?$/)]);
 });

@@ -18,8 +18,8 @@ const ALL = [...NEWTON, ...CUBIC, 'sublevel-radius', ...OF_ROWS];
 
 function violationsOf({ library, instance }: ProblemParts, problem: BuiltProblem, properties: string[]) {
   const audited = { ...library.scenarios[instance.objective!.scenario], properties, build: () => problem };
-  const { properties } = auditScenario('audited', { ...library, scenarios: { audited } }, { instances: 1 });
-  return properties.filter(({ verdict }) => verdict !== 'holds');
+  const audit = auditScenario('audited', { ...library, scenarios: { audited } }, { instances: 1 });
+  return audit.properties.filter(({ verdict }) => verdict !== 'holds');
 }
 
 describe('a problem from data', () => {

@@ -16,14 +16,14 @@ import {
   withoutWorkers,
 } from '../../engines/reproduce/problem/rows.js';
 import { roundedUp } from '../../model/problems/functions/noiseFacts.js';
-import { sum } from '../../model/problems/functions/sum.js';
+import { sumObjective } from '../../model/problems/functions/sum.js';
 import type { Noise, Problem } from '../../model/problems/problem.js';
 import { stream } from '../../numerics/random.js';
 import { type DataInput, readModel } from '../data.js';
 import { library } from '../handbook.js';
 import type { UserDataOptions } from './userData.js';
 
-/** The options that replace the linear model by a neural network. */
+/** The options that replace the linear model by a neural network. @experimental */
 export interface NetworkOptions {
   /** Two layers of tanh units with the logistic loss and certified constants. Each row is scaled to the length 1. */
   readonly model?: 'mlp';
@@ -118,7 +118,7 @@ function withWorkers(byRow: Problem, rows: Rows) {
   const weights = shards.map((shard) => shardWeight(shard, rows));
   const largest = weights.reduce((a, b) => Math.max(a, b));
   const components = shards.map((shard) =>
-    sum(
+    sumObjective(
       shard.map((row) => byRow.components![row]),
       shard.map(() => shards.length / rows.count),
     ),

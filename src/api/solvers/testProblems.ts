@@ -33,7 +33,7 @@ import {
 
 type Values = Readonly<Record<string, number>>;
 
-/** The options of {@link testProblems}. */
+/** The options of {@link testProblems}. @experimental */
 export interface TestProblemsOptions extends UserDefinitions {
   /** The number of random problems. Default 50. */
   readonly count?: number;
@@ -47,13 +47,13 @@ export interface TestProblemsOptions extends UserDefinitions {
   readonly simplerThan?: TestProblemReference;
 }
 
-/** Identifies an objective function, its noise, and the parameters of a theorem. */
+/** Identifies an objective function, its noise, and the parameters of a theorem. @experimental */
 export interface TestProblemReference extends ProblemReference {
   readonly noiseModel?: NamedInstance;
   readonly set?: Values;
 }
 
-/** A problem that satisfies the hypotheses of a theorem. Its `constants` include the parameters, such as the step size. */
+/** A problem that satisfies the hypotheses of a theorem. Its `constants` include the parameters, such as the step size. @experimental */
 export interface TestProblem extends ProblemDescription {
   /** How it was found: 'worst case at k = 5', 'tight example', 'kappa = 100', 'random' or 'shrunk'. */
   readonly origin: string;
@@ -80,6 +80,7 @@ const ATTEMPTS = 5;
  * after 1 to 20 iterations (if there is a PEP), its tight examples, problems with condition numbers from 1 to 10,000, and random
  * instances of the scenarios. Run your solver on them, and pass its iterates to {@link checkIterate}.
  *
+ * @experimental
  * @throws {@link InstanceError} if the theorem assumes a network or a compressor.
  * @example
  * testProblems('momentum/nesterov-convex', { count: 5 }).map(({ origin, constants }) => [origin, constants.L]);

@@ -9,7 +9,7 @@ import { externalMethod } from './externalMethod.js';
 import { isExpression, type OptimizerSource } from './program.js';
 import { connectSync } from './syncProcess.js';
 
-/** The options of {@link program}. */
+/** The options of {@link program}. @experimental */
 export interface ProgramOptions {
   /** The Python interpreter. Default: the environment variable BOUNDLAB_PYTHON, or python3 (python on Windows). */
   readonly python?: string;
@@ -23,6 +23,7 @@ const DEFAULT_TIMEOUT = 120;
  * Wraps an optimizer from another program as the method of a theorem. The program receives gradients, with noise if the theorem
  * assumes it, and returns its weights as the iterate. It starts when the first run needs it.
  *
+ * @experimental
  * @param code - A Python expression, or the command of a program that reads lines such as `start 1 -2`, `set lr 0.1` and
  *   `step 0.3 0.1`.
  * @param settings - A number or a formula for each hyperparameter. The formula for `lr` may depend on k.

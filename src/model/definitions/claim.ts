@@ -16,6 +16,7 @@ import type { DeclaredStanding } from './standing.js';
  * - almost-surely: for the infinite run. The formulas describe a finite event of probability at most `delta`, which
  * `surrogate` explains in words.
  * - limit: left converges to right. They are compared late in the run, where `when` holds, to the claim's tolerance.
+ * @experimental
  */
 export type Quantifier<F = Expr> =
   | { readonly kind: 'every-run' }
@@ -108,6 +109,7 @@ export type Relation = '<=' | '>=' | '=' | '<=>';
  *
  *     { left: gap, is: '<=', right: max(beta^2*L*sigma2/(2*(beta*mu - 1)), (gamma + 1)*Delta)/(gamma + k + 1),
  *       quantifier: { kind: 'in-expectation' }, expected: 'holds', nonNegative: true }
+ * @experimental
  */
 export interface Claim {
   /** The symbols in which the claim is printed. */

@@ -7,6 +7,7 @@ import type { Observer, Read, RunView } from './methodContext.js';
  * A measured quantity, with its symbol in formulas, its unit, and the code that computes it. F is the unit of f:
  *
  *     { title: 'optimality gap', symbol: 'gap', dimension: 'F', latex: 'f(x_k) - f^\\star', start }
+ * @experimental
  */
 export interface Measure {
   readonly title: string;

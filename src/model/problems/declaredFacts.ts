@@ -21,7 +21,7 @@ export type Declared<Part> = Omit<Part, 'facts'> & {
 /** The problem that `build` returns in a `scenario`. */
 export interface ScenarioProblem extends Declared<Problem> {}
 
-/** The stochastic gradients that `build` returns in a `noise`. */
+/** The stochastic gradients that `build` returns in a `noise`. @experimental */
 export interface ScenarioNoise extends Declared<Noise> {}
 
 /** A scenario may extend an instance of another one. Only the facts that come along in this way are accepted. */

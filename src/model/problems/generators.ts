@@ -432,6 +432,10 @@ export function filter<T>(
 /**
  * Generates and perturbs with one generator, but validates and shrinks with a wider one that also accepts computed
  * data.
+ *
+ * @param typical - The value of an experiment that gives none.
+ * @example
+ * generatedAs(integer(1, 4), integer(1, 1000)); // tests draw 1 to 4, and an experiment may ask for 1000
  */
 export function generatedAs<T>(
   generated: InstanceGenerator<T>,

@@ -52,12 +52,13 @@ const FORMULA_FIELDS: Readonly<Record<keyof FormulaMeasure, Check>> = {
 /**
  * Defines a quantity of a run by a formula. List it in a theorem's `measures`, and use its `symbol` in claims.
  *
+ * @experimental
  * @throws {@link BoundlabError} if a field is unknown or the formula cannot be read.
  * @example
  * measure({ title: 'distance from the initial point', symbol: 'traveled', is: '|x - x0|' });
  */
 export function measure(definition: FormulaMeasure): Measure;
-/** Defines a measure in code. */
+/** Defines a measure in code. @experimental */
 export function measure(definition: ProgramMeasure): Measure;
 export function measure(definition: ProgramMeasure | FormulaMeasure): Measure {
   if (!('start' in definition) && 'is' in definition) return fromFormula(definition);

@@ -60,7 +60,7 @@ export interface Scalars {
   kept(first: Scalar): KeptScalar;
 }
 
-/** A real inner product space, with the operations that methods need. They work in place, and only `zeros` allocates a vector. */
+/** A real inner product space, with the operations that methods need. They work in place, and only `zeros` allocates a vector. @experimental */
 export interface Space {
   readonly name: string;
   readonly scalar: Scalars;

@@ -4,14 +4,14 @@ import type { Figure, Trace } from './figure.js';
 import { formatSignificant, logTicks, paddedRange } from './scales.js';
 import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.js';
 
-/** The exact worst case of a claim and its bound, at one horizon. */
+/** The exact worst case of a claim and its bound, at one horizon. @experimental */
 export interface HorizonPoint {
   readonly horizon: number;
   readonly value: number;
   readonly bound: number;
 }
 
-/** The options of {@link worstCaseFigure}. */
+/** The options of {@link worstCaseFigure}. @experimental */
 export interface WorstCaseFigureOptions extends Heading {
   readonly theme?: ThemeName;
   /** The label of the vertical axis, in HTML. */
@@ -22,6 +22,7 @@ export interface WorstCaseFigureOptions extends Heading {
 /**
  * Plots the bound and the exact worst case against the horizon. The bound is loose where they differ.
  *
+ * @experimental
  * @example
  * worstCaseFigure([{ horizon: 1, value: 1 / 6, bound: 1 / 2 }, { horizon: 2, value: 1 / 10, bound: 1 / 4 }]);
  */

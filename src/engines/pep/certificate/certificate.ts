@@ -42,7 +42,7 @@ export interface CertificateStatement {
   readonly bounds: ProgramValue;
 }
 
-/** An SDP, its dual multipliers, and the upper bound on its value that they prove. */
+/** An SDP, its dual multipliers, and the upper bound on its value that they prove. @experimental */
 export interface Certificate extends CertificateStatement {
   readonly schema: typeof CERTIFICATE_SCHEMA;
   /** The certified inequality and its hypotheses, in words. */

@@ -84,6 +84,7 @@ export function difference(x: Float64Array, y: Float64Array): Float64Array {
 /**
  * Returns the tolerance for comparing terms of these sizes in an audit: 1e-9 times the sum of their absolute values.
  *
+ * @experimental
  * @example
  * rounding(1e9, -1e9); // 2
  */

@@ -10,6 +10,7 @@ const tuned = (method: Method | ConfiguredMethod): ConfiguredMethod =>
  * Builds a computation that runs a method twice on one function, from its initial point and from another point, and measures the
  * distance between the runs at each iteration.
  *
+ * @experimental
  * @example
  * coupledRuns(gradientDescent({ eta: '1/L' }));
  */

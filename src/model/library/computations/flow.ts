@@ -29,6 +29,7 @@ function combined(slopes: readonly RealVector[], weights: RealVector): number[] 
 /**
  * Solves `x' = velocity(x, t)` with adaptive step sizes.
  *
+ * @experimental
  * @param at - Increasing times. The first is the time of `start`.
  * @param accuracy - The largest local error, relative to 1 + |x|. A check allows a computation an error of 1e-10, so a
  *   tight claim needs the default.

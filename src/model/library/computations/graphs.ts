@@ -26,6 +26,7 @@ const byDigits = (a: number, dimension: number, isJoined: (difference: number) =
 /**
  * Builds the edge lists of standard graphs, with nodes numbered from 0.
  *
+ * @experimental
  * @example
  * graphEdges.star(3); // [[0, 1], [0, 2]]
  */
@@ -42,6 +43,7 @@ export const graphEdges = {
  * Builds the n by n Metropolis mixing matrix of a graph. An edge has the weight `1/(1 + larger degree of its ends)`, and each
  * row sums to 1.
  *
+ * @experimental
  * @example
  * localDegreeWeights(2, [[0, 1]]); // [[0.5, 0.5], [0.5, 0.5]]
  */
@@ -50,6 +52,7 @@ export const localDegreeWeights = (n: number, edges: Edges): Rows => metropolis(
 /**
  * Computes the spectral norm of `W - 1/n`: the worst factor by which one round of gossip reduces the distance from consensus.
  *
+ * @experimental
  * @example
  * mixingRate([[0.75, 0.25], [0.25, 0.75]]); // 0.5
  */
@@ -59,6 +62,7 @@ export const mixingRate = (W: Rows): number =>
 /**
  * Computes `sum_i (x_i - mean(x))^2`.
  *
+ * @experimental
  * @example
  * disagreement([1, 3]); // 2
  */

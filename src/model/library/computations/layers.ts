@@ -4,7 +4,7 @@ import type { Stream } from '../../../numerics/random.js';
 import { apply, applyTransposed, outer } from './matrices.js';
 import { addScaled, type RealVector, type Rows, tabulate, unitVarianceDistributions } from './vectors.js';
 
-/** Activation functions with their derivatives. The derivative of ReLU at 0 is 0. */
+/** Activation functions with their derivatives. The derivative of ReLU at 0 is 0. @experimental */
 export const activations = {
   linear: { value: (s: number): number => s, slope: (_s: number): number => 1 },
   relu: { value: (s: number): number => Math.max(0, s), slope: (s: number): number => Number(s > 0) },
@@ -15,10 +15,10 @@ export const activations = {
   },
 };
 
-/** An activation function (`value`) with its derivative (`slope`). */
+/** An activation function (`value`) with its derivative (`slope`). @experimental */
 export type RealActivation = { value(s: number): number; slope(s: number): number };
 
-/** A forward pass: the activations `h_0` to `h_L` (`inputs`), the preactivations of each layer (`sums`), and the output `h_L`. */
+/** A forward pass: the activations `h_0` to `h_L` (`inputs`), the preactivations of each layer (`sums`), and the output `h_L`. @experimental */
 export interface Pass {
   readonly inputs: readonly RealVector[];
   readonly sums: readonly RealVector[];
@@ -28,6 +28,7 @@ export interface Pass {
 /**
  * Builds a fully connected network `h_l = phi_l(W_l*h_{l-1} + b_l)`, with its forward pass and gradients.
  *
+ * @experimental
  * @param weights - One matrix for each layer, of shape outputs by inputs.
  * @param activation - One activation for all layers, or one for each layer.
  * @param biases - One vector for each layer. Default: no biases.
@@ -84,6 +85,7 @@ export function layers(
 /**
  * Draws independent weights for {@link layers}, with mean 0 and the variance `variance(fanIn, fanOut)`.
  *
+ * @experimental
  * @param widths - The input dimension, followed by the width of each layer.
  * @param random - The random stream of a computation.
  */

@@ -8,6 +8,7 @@ const toMatrix = (A: Rows): Matrix => new Matrix(A as number[][]);
 /**
  * Computes the Euclidean norm.
  *
+ * @experimental
  * @example
  * norm([3, 4]); // 5
  */
@@ -16,6 +17,7 @@ export const norm = (x: RealVector): number => Math.sqrt(dot(x, x));
 /**
  * Computes `A*x` for an m by n matrix and a vector of length n.
  *
+ * @experimental
  * @example
  * apply([[1, 2]], [3, 4]); // [11]
  */
@@ -24,6 +26,7 @@ export const apply = (A: Rows, x: RealVector): number[] => A.map((row) => dot(ro
 /**
  * Computes `A^T*y` for an m by n matrix and a vector of length m.
  *
+ * @experimental
  * @example
  * applyTransposed([[1, 2]], [3]); // [3, 6]
  */
@@ -36,22 +39,24 @@ export function applyTransposed(A: Rows, y: RealVector): number[] {
 /**
  * Computes `A + a*B` for matrices of the same shape.
  *
+ * @experimental
  * @example
  * plusRows([[1, 2]], 2, [[3, 4]]); // [[7, 10]]
  */
 export const plusRows = (A: Rows, a: number, B: Rows): number[][] =>
   A.map((row, i) => row.map((entry, j) => entry + a * B[i][j]));
 
-/** Builds the n by n identity matrix. */
+/** Builds the n by n identity matrix. @experimental */
 export const identityMatrix = (n: number): number[][] => diagonal(tabulate(n, () => 1));
 
-/** Builds the square matrix with the given diagonal. */
+/** Builds the square matrix with the given diagonal. @experimental */
 export const diagonal = (entries: RealVector): number[][] =>
   entries.map((entry, i) => entries.map((_, j) => (i === j ? entry : 0)));
 
 /**
  * Computes the outer product `x*y^T`.
  *
+ * @experimental
  * @example
  * outer([1, 2], [3]); // [[3], [6]]
  */
@@ -60,6 +65,7 @@ export const outer = (x: RealVector, y: RealVector): number[][] => x.map((xi) =>
 /**
  * Solves `A*x = b` for a square matrix by LU decomposition. All entries of x are NaN if A is singular.
  *
+ * @experimental
  * @example
  * solve([[2, 0], [0, 4]], [2, 2]); // [1, 0.5]
  */
@@ -71,6 +77,7 @@ export function solve(A: Rows, b: RealVector): number[] {
 /**
  * Inverts a nonsingular square matrix.
  *
+ * @experimental
  * @example
  * inverse([[4]]); // [[0.25]]
  */
@@ -79,6 +86,7 @@ export const inverse = (A: Rows): number[][] => inverted(toMatrix(A)).to2DArray(
 /**
  * Computes the eigenvalues of a symmetric matrix in ascending order, each with a unit eigenvector.
  *
+ * @experimental
  * @example
  * eigenvectors([[2, 1], [1, 2]])[0].value; // 1
  */
@@ -92,6 +100,7 @@ export function eigenvectors(A: Rows): { value: number; vector: number[] }[] {
 /**
  * Computes the eigenvalues of a symmetric matrix in ascending order.
  *
+ * @experimental
  * @example
  * eigenvalues([[2, 1], [1, 2]]); // [1, 3]
  */

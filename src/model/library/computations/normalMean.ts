@@ -6,6 +6,7 @@ const REACH = 9;
 /**
  * Computes `E[f(Z)]` for a standard normal Z by the trapezoid rule, which converges exponentially for smooth f.
  *
+ * @experimental
  * @param step - The distance between the nodes.
  * @example
  * normalMean((z) => z ** 4); // 3

@@ -13,6 +13,7 @@ const MAX_OUTCOMES = 1024;
  * Lists all `options.length^n` sequences of n options. The first position varies fastest. Inside a check, a list that exceeds the
  * budget of work aborts the run; {@link outcomesOrSample} avoids that.
  *
+ * @experimental
  * @example
  * outcomes([0, 1], 2); // [[0, 0], [1, 0], [0, 1], [1, 1]]
  */
@@ -28,6 +29,7 @@ export function outcomes<T>(options: readonly T[], n: number): T[][] {
  * Lists all sequences of n options if there are few, and otherwise one uniformly random sequence. In both cases, a mean
  * over the list is an unbiased estimate of the expectation.
  *
+ * @experimental
  * @param limit - The largest number of sequences to list. Default 1024.
  * @example
  * computation({
@@ -46,6 +48,7 @@ export function outcomesOrSample<T>(options: readonly T[], n: number, random: St
 /**
  * Computes the expectation of f over n independent uniform signs, by enumerating all `2^n` cases.
  *
+ * @experimental
  * @example
  * rademacherExpectation(2, ([a, b]) => Math.abs(a + b)); // 1
  */
@@ -64,6 +67,7 @@ const NORMAL = [
  * Computes the expectation of f over n independent standard normal variables by quadrature. It is exact if f is a polynomial of
  * degree at most five in each variable.
  *
+ * @experimental
  * @example
  * gaussianExpectation(2, ([a, b]) => (a + b) ** 2); // 2
  */

@@ -17,6 +17,7 @@ const numbers = (x: readonly Scalar[]): number[] => x as unknown as number[];
  * Runs a method in float64 on a function that is given by its gradient. The method's parameters must be numbers or formulas in
  * k.
  *
+ * @experimental
  * @returns The iterates `x_0` to `x_steps`.
  * @example
  * runMethod(gradientDescent({ eta: 0.5 }), (x) => x, [4], 2); // [[4], [2], [1]]
@@ -65,6 +66,7 @@ export function runMethod(
 /**
  * Concatenates the rows of a network's weight matrices into one vector.
  *
+ * @experimental
  * @example
  * flatten([[[1, 2]], [[3]]]); // [1, 2, 3]
  */
@@ -77,6 +79,7 @@ export function flatten(weights: readonly Rows[]): number[] {
 /**
  * Splits the vector `all` into matrices with the shapes of `weights`. This is the inverse of {@link flatten}.
  *
+ * @experimental
  * @example
  * unflatten([[[0, 0]], [[0]]], [1, 2, 3]); // [[[1, 2]], [[3]]]
  */
@@ -90,7 +93,7 @@ export function unflatten(weights: readonly Rows[], all: RealVector): number[][]
   );
 }
 
-/** A data set: n inputs (`rows`) and their n `targets`. */
+/** A data set: n inputs (`rows`) and their n `targets`. @experimental */
 export interface Examples {
   readonly rows: Rows;
   readonly targets: RealVector;
@@ -117,6 +120,7 @@ function lossGradients(
  * Returns the gradient of a network's mean loss as a function of the flattened weights, for {@link runMethod}. `start` gives the
  * shapes of the weights; the other arguments are those of {@link lossGradients}.
  *
+ * @experimental
  * @example
  * networkGradient([[[0]]], activations.linear, { rows: [[2]], targets: [1] })([1]); // [2]
  */

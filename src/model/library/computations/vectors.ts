@@ -7,10 +7,10 @@ import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
 import { polarFactor } from '../../../numerics/spaces/singularValues.js';
 import type { Scalar } from '../../../numerics/spaces/space.js';
 
-/** A vector in float64. */
+/** A vector in float64. @experimental */
 export type RealVector = readonly number[];
 
-/** A matrix in float64, as a list of rows. */
+/** A matrix in float64, as a list of rows. @experimental */
 export type Rows = readonly RealVector[];
 
 // These functions use loops, which are three times as fast as the methods of Array. Computations spend most of their
@@ -19,6 +19,7 @@ export type Rows = readonly RealVector[];
 /**
  * Builds the list `make(0)` to `make(count - 1)`.
  *
+ * @experimental
  * @example
  * tabulate(3, (i) => i * i); // [0, 1, 4]
  */
@@ -28,23 +29,24 @@ export function tabulate<T>(count: number, make: (i: number) => T): T[] {
   return items;
 }
 
-/** Adds the entries of a vector. */
+/** Adds the entries of a vector. @experimental */
 export function sum(x: RealVector): number {
   let total = 0;
   for (let i = 0; i < x.length; i++) total += x[i];
   return total;
 }
 
-/** Computes the mean of the entries of a vector. It is NaN for an empty one. */
+/** Computes the mean of the entries of a vector. It is NaN for an empty one. @experimental */
 export const mean = (x: RealVector): number => sum(x) / x.length;
 export { dot };
 
-/** Computes the mean of the squared entries of a vector. It is NaN for an empty one. */
+/** Computes the mean of the squared entries of a vector. It is NaN for an empty one. @experimental */
 export const meanSquare = (x: RealVector): number => dot(x, x) / x.length;
 
 /**
  * Computes `x + a*y` for vectors of the same length, without modifying them.
  *
+ * @experimental
  * @example
  * addScaled([1, 2], 2, [3, 4]); // [7, 10]
  */
@@ -57,6 +59,7 @@ export function addScaled(x: RealVector, a: number, y: RealVector): number[] {
 /**
  * Computes the mean of a nonempty list of vectors of the same length.
  *
+ * @experimental
  * @example
  * meanVector([[1, 2], [3, 4]]); // [2, 3]
  */
@@ -69,17 +72,19 @@ export function meanVector(vectors: Rows): number[] {
 /**
  * Parses a matrix whose rows are separated by semicolons.
  *
+ * @experimental
  * @example
  * rows('1 0; 0 2'); // [[1, 0], [0, 2]]
  */
 export const rows = (text: string): number[][] => text.split(';').map((row) => row.trim().split(/\s+/).map(Number));
 
-/** Transposes a matrix. */
+/** Transposes a matrix. @experimental */
 export const transpose = (A: Rows): number[][] => A[0].map((_, j) => A.map((row) => row[j]));
 
 /**
  * Multiplies an m by n matrix and an n by p matrix.
  *
+ * @experimental
  * @example
  * product([[1, 2]], [[3], [4]]); // [[11]]
  */
@@ -104,6 +109,7 @@ export function product(A: Rows, B: Rows): number[][] {
 /**
  * Computes the singular values of a matrix in descending order. Values within rounding error of 0 become 0.
  *
+ * @experimental
  * @example
  * singularValues([[3, 0], [0, -4]]); // [4, 3]
  */
@@ -121,6 +127,7 @@ export function singularValues(A: Rows): RealVector {
  * Computes the polar factor `U*V^T` of `A = U*S*V^T` on the range of A. Among matrices of spectral norm 1, it has the largest
  * inner product with A.
  *
+ * @experimental
  * @example
  * polar([[3, 4]]); // [[0.6, 0.8]]
  */

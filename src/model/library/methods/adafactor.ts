@@ -15,6 +15,7 @@ import { method } from '../../simulation/defineMethod.js';
  * `1e-30`), `eps2` (smallest scale of the weights; default `0.001`), `factored` (0 keeps the full V; default `1`), `relative` (0
  * omits the factor `max(eps2, RMS(X))`; default `1`).
  *
+ * @experimental
  * @see Shazeer and Stern (2018), "Adafactor: adaptive learning rates with sublinear memory cost".
  */
 export const adafactor = method({

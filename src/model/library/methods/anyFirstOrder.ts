@@ -8,6 +8,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameter: `T` (horizon).
  *
+ * @experimental
  * @see Nesterov (2018), "Lectures on convex optimization".
  */
 export const anyFirstOrder = method({

@@ -9,6 +9,7 @@ import { backtracking } from '../searchDirections.js';
  * The formulas are pseudocode.
  * Parameters: `s` (first trial step size), `b` (shrink factor), `c` (Armijo constant).
  *
+ * @experimental
  * @see Armijo (1966), "Minimization of functions having Lipschitz continuous first partial derivatives".
  */
 export const backtrackingGradientDescent = method({

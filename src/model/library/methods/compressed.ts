@@ -7,6 +7,7 @@ import { method } from '../../simulation/defineMethod.js';
  * Update: `p = eta*g(x) + e`; `x+ = x - C(p)`; `e+ = p - C(p)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Stich, Cordonnier and Jaggi (2018), arXiv:1809.07599; Karimireddy et al. (2019), arXiv:1901.09847.
  */
 export const errorFeedback = method({
@@ -19,6 +20,7 @@ export const errorFeedback = method({
  * Update: `x+ = x - eta*mean_i C_i(∇f_i(x))`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Khirirat, Feyzmahdavian and Johansson (2018), arXiv:1806.06573.
  */
 export const compressedGradientDescent = method({
@@ -32,6 +34,7 @@ export const compressedGradientDescent = method({
  * Update: `x+ = x - eta*mean_i v_i`; `v_i+ = v_i + C_i(∇f_i(x+) - v_i)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Richtarik, Sokolov and Fatkhullin (2021), arXiv:2106.05203.
  */
 export const zeroStartEf21 = method({
@@ -44,6 +47,7 @@ export const zeroStartEf21 = method({
  * Update: `q_i = C_i(∇f_i(x) - v_i)`; `x+ = x - eta*mean_i (v_i + q_i)`; `v_i+ = v_i + alpha*q_i`.
  * Parameters: `eta` (step size), `alpha` (step size of the shifts).
  *
+ * @experimental
  * @see Mishchenko et al. (2019), arXiv:1901.09269.
  */
 export const diana = method({

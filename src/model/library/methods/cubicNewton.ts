@@ -7,6 +7,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameter: `M` (regularization constant).
  *
+ * @experimental
  * @see Nesterov and Polyak (2006), "Cubic regularization of Newton method and its global performance".
  */
 export const cubicNewton = method({

@@ -7,6 +7,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Beck and Tetruashvili (2013), "On the convergence of block coordinate descent type methods".
  */
 export const cyclicCoordinateDescent = method({

@@ -12,6 +12,7 @@ const LOCAL_START = 'x_i0 = x0 - eta*∇f_i(x0)';
  * Update: `x_i0 = x0 - eta*∇f_i(x0)`; `x_i+ = sum_j W_ij*x_j`; `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size of the initial step).
  *
+ * @experimental
  * @see Xiao and Boyd (2004), "Fast linear iterations for distributed averaging".
  */
 export const gossipAveraging = method({
@@ -25,6 +26,7 @@ export const gossipAveraging = method({
  * `x_i+ = c/a+*sum_j W_ij*x_j - b/a+*x_i-`; `x+ = mean_i x_i+`.
  * Parameters: `eta` (step size of the initial step), `rho` (positive upper bound on the mixing rate).
  *
+ * @experimental
  * @see Scaman et al. (2017), arXiv:1702.08704.
  */
 export const chebyshevGossip = method({
@@ -45,6 +47,7 @@ export const chebyshevGossip = method({
  * Update: `x_i+ = sum_j W_ij*x_j - eta*∇f_i(x_i)`; `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Nedić and Ozdaglar (2009), "Distributed subgradient methods for multi-agent optimization".
  */
 export const decentralizedGradientDescent = method({
@@ -57,6 +60,7 @@ export const decentralizedGradientDescent = method({
  * Update: `x_i+ = sum_j W_ij*x_j - eta*∇f_i(x_i; ξ_i)`; `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Lian et al. (2017), arXiv:1705.09056.
  */
 export const decentralizedSgd = method({
@@ -70,6 +74,7 @@ export const decentralizedSgd = method({
  * `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Nedic, Olshevsky and Shi (2017), arXiv:1607.03218.
  */
 export const gradientTracking = method({
@@ -82,6 +87,7 @@ export const gradientTracking = method({
  * Update: `x_i+ = sum_j W_ij*x_j - eta*∇f_i(x_i) + s_i`; `s_i+ = s_i + sum_j W_ij*(x_j - x_i)/2`; `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Shi et al. (2015), arXiv:1404.6264.
  */
 export const extra = method({
@@ -94,6 +100,7 @@ export const extra = method({
  * Update: `z_i+ = x_i - eta*∇f_i(x_i)`; `y_i = z_i+ + x_i - z_i`; `x_i+ = (y_i + sum_j W_ij*y_j)/2`; `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Yuan et al. (2018), arXiv:1702.05122; Li, Shi and Yan (2019), arXiv:1704.07807.
  */
 export const exactDiffusion = method({
@@ -106,6 +113,7 @@ export const exactDiffusion = method({
  * Update: `z_i+ = x_i - eta*∇f_i(x_i)`; `x_i+ = sum_j W_ij*(z_j+ + x_j - z_j)`; `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Tang et al. (2018), arXiv:1803.07068.
  */
 export const dSquared = method({
@@ -129,6 +137,7 @@ const compressed = (from: string): string[] => [
  * `x+ = mean_i x_i+`.
  * Parameters: `eta` (step size of the initial step), `gamma` (consensus step size).
  *
+ * @experimental
  * @see Koloskova, Stich and Jaggi (2019), arXiv:1902.00340.
  */
 export const chocoGossip = method({
@@ -143,6 +152,7 @@ export const chocoGossip = method({
  * `x_i+ = y_i + gamma*sum_j W_ij*(z_j+ - z_i+)`; `x+ = mean_i x_i+`.
  * Parameters: `eta` (step size), `gamma` (consensus step size).
  *
+ * @experimental
  * @see Koloskova, Stich and Jaggi (2019), arXiv:1902.00340.
  */
 export const warmStartChocoSgd = method({
@@ -157,6 +167,7 @@ const DIFFUSION = ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x_i+ = sum_j W_ij*y_j']
  * Update: `y_i = x_i - eta*∇f_i(x_i; ξ_i)`; `x_i+ = sum_j W_ij*y_j`; `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Koloskova et al. (2020), arXiv:2003.10422.
  */
 export const diffusionSgd = method({
@@ -169,6 +180,7 @@ export const diffusionSgd = method({
  * Update: `y_i = x_i - eta*∇f_i(x_i; ξ_i)`; `x_i+ = sum_j W_ij*y_j`; `x+ = sum_j (1 if j = min(r, n) else 0)*x_j+`.
  * Parameters: `eta` (step size), `r` (index of the node, from 1).
  *
+ * @experimental
  * @see Richards and Rebeschini (2020), "Graph-dependent implicit regularisation for distributed stochastic subgradient descent".
  */
 export const diffusionSgdAtNode = method({

@@ -8,6 +8,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `tau` (delay in iterations).
  *
+ * @experimental
  * @see Arjevani, Shamir and Srebro (2020), arXiv:1806.10188.
  */
 export const delayedGradientDescent = method({

@@ -12,6 +12,7 @@ const AVERAGE = 'm+ = g(x) if k = 0 else beta*m + (1 - beta)*g(x)';
  * Update: `m+ = g(x) if k = 0 else beta*m + (1 - beta)*g(x)`; `x+ = (1 - eta*lambda)*x - eta*m+/|m+|`.
  * Parameters: `beta` (momentum; default `0`), `eta` (step length), `lambda` (weight decay; default `0`).
  *
+ * @experimental
  * @see Cutkosky and Mehta (2020), arXiv:2002.03305.
  */
 export const normalizedGradientDescent = method({
@@ -25,6 +26,7 @@ export const normalizedGradientDescent = method({
  * Update: `m+ = beta*m + (1 - beta)*g(x)`; `x+ = (1 - eta*lambda)*x - eta*sign(m+)`.
  * Parameters: `beta` (momentum; default `0`), `eta` (step length in each coordinate), `lambda` (weight decay; default `0`).
  *
+ * @experimental
  * @see Bernstein et al. (2018), arXiv:1802.04434.
  */
 export const signDescent = method({
@@ -38,6 +40,7 @@ export const signDescent = method({
  * Update: `j = 1..b`; `x+ = x - eta*sign(mean_j g_j(x))`.
  * Parameters: `b` (batch size), `eta` (step length in each coordinate).
  *
+ * @experimental
  * @see Bernstein et al. (2018), arXiv:1802.04434.
  */
 export const signSgd = method({
@@ -50,6 +53,7 @@ export const signSgd = method({
  * Update: `i = 1..M`; `x+ = x - eta*sign(sum_i sign(g_i(x)))`.
  * Parameters: `M` (number of workers), `eta` (step length in each coordinate).
  *
+ * @experimental
  * @see Bernstein et al. (2019), arXiv:1810.05291.
  */
 export const majorityVote = method({
@@ -63,6 +67,7 @@ export const majorityVote = method({
  * Update: `m+ = g(x) if k = 0 else beta*m + (1 - beta)*g(x)`; `x+ = (1 - eta*lambda)*x + eta*steepest(m+)`.
  * Parameters: `beta` (momentum; default `0`), `eta` (step length in that norm), `lambda` (weight decay; default `0`).
  *
+ * @experimental
  * @see Bernstein and Newhouse (2024), arXiv:2409.20325.
  */
 export const steepestDirection = method({
@@ -77,6 +82,7 @@ export const steepestDirection = method({
  * Parameters: `eta` (step length), `lambda` (weight decay; default `0`), `beta1` (momentum of the update), `beta2` (momentum of
  * the stored average).
  *
+ * @experimental
  * @see Chen and others (2023), arXiv:2302.06675.
  */
 export const lion = method({
@@ -92,6 +98,7 @@ export const lion = method({
  * Parameters: `eta` (step length), `lambda` (weight decay; default `0`), `beta1` (momentum of the update), `beta2` (momentum of
  * the stored average).
  *
+ * @experimental
  * @see Chen and others (2023), arXiv:2302.06675.
  */
 export const warmStartLion = method({

@@ -11,6 +11,7 @@ import { applyInverseHessian, type CurvaturePair } from '../searchDirections.js'
  * The formulas are pseudocode.
  * Parameter: `L` (smoothness constant).
  *
+ * @experimental
  * @see Nocedal and Wright (2006), "Numerical optimization".
  */
 export const exactBfgs = method({
@@ -26,6 +27,7 @@ export const exactBfgs = method({
  * The formulas are pseudocode.
  * Parameters: `m` (memory), `L` (smoothness constant).
  *
+ * @experimental
  * @see Nocedal and Wright (2006), "Numerical optimization".
  */
 export const exactLbfgs = method({

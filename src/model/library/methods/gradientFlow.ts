@@ -7,6 +7,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameter: `interval` (time between two iterates; default `tau`).
  *
+ * @experimental
  * @see Su, Boyd and Candès (2016), arXiv:1503.01243.
  */
 export const gradientFlow = method({

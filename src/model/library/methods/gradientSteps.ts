@@ -28,6 +28,7 @@ export const stochasticGradientDescent = method({
  * Update: `j = 1..M*b`; `x+ = x - eta*mean_j g_j(x)`.
  * Parameters: `M` (number of workers), `b` (batch size of each worker), `eta` (step size).
  *
+ * @experimental
  * @see Dekel et al. (2012), arXiv:1012.1367.
  */
 export const minibatchSgd = method({
@@ -40,6 +41,7 @@ export const minibatchSgd = method({
  * Update: `x+ = proj(x - eta*∇f(x))`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Shor (1985), "Minimization methods for non-differentiable functions".
  */
 export const projectedSubgradient = method({
@@ -52,6 +54,7 @@ export const projectedSubgradient = method({
  * Update: `d = g(x)`; `x+ = proj(x - eta*d)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Nemirovski et al. (2009), "Robust stochastic approximation approach to stochastic programming".
  */
 export const projectedSgd = method({
@@ -64,6 +67,7 @@ export const projectedSgd = method({
  * Update: `x+ = prox(eta*h, x - eta*∇f(x))`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Beck and Teboulle (2009), "A fast iterative shrinkage-thresholding algorithm for linear inverse problems".
  */
 export const proximalGradient = method({
@@ -76,6 +80,7 @@ export const proximalGradient = method({
  * Update: `x+ = prox(eta*f, x)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Güler (1991), "On the convergence of the proximal point algorithm for convex minimization".
  */
 export const proximalPoint = method({ title: 'Proximal point method', steps: 'x+ = prox(eta*f, x)' });
@@ -85,6 +90,7 @@ export const proximalPoint = method({ title: 'Proximal point method', steps: 'x+
  * Update: `x+ = prox(eta*f, x - eta*(g(x) - ∇f(x)))`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Toulis and Airoldi (2017), arXiv:1408.2923.
  */
 export const implicitSgd = method({
@@ -97,6 +103,7 @@ export const implicitSgd = method({
  * Update: `d = ∇f(x)`; `z+ = z - eta*d`; `x+ = proj(z+)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Nesterov (2009), "Primal-dual subgradient methods for convex problems".
  */
 export const dualAveraging = method({
@@ -109,6 +116,7 @@ export const dualAveraging = method({
  * Update: `x+ = (1 - w)*x + w*lmo(∇f(x))`.
  * Parameter: `w` (step size in [0, 1]).
  *
+ * @experimental
  * @see Frank and Wolfe (1956), "An algorithm for quadratic programming".
  */
 export const frankWolfe = method({ title: 'Frank-Wolfe', steps: 'x+ = (1 - w)*x + w*lmo(∇f(x))' });
@@ -119,6 +127,7 @@ export const frankWolfe = method({ title: 'Frank-Wolfe', steps: 'x+ = (1 - w)*x 
  * Update: `y = x`; `s = 0*x`; `m times: s = s + y/m, y = proj(y - eta*g(y))`; `x+ = s`.
  * Parameters: `m` (epoch length), `eta` (step size).
  *
+ * @experimental
  * @see Hazan and Kale (2014), "Beyond the regret minimization barrier: optimal algorithms for stochastic strongly-convex
  *   optimization".
  */
@@ -132,6 +141,7 @@ export const epochSgd = method({
  * Update: `u ~ normal`; `x+ = x - eta*(f(x + s*u) - f(x))/s*u`.
  * Parameters: `eta` (step size), `s` (smoothing radius).
  *
+ * @experimental
  * @see Nesterov and Spokoiny (2017), "Random gradient-free minimization of convex functions".
  */
 export const gradientFreeDescent = method({
@@ -144,6 +154,7 @@ export const gradientFreeDescent = method({
  * Update: `i ~ 1..n`; `x+ = x - eta*∇_i f(x)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Nesterov (2012), "Efficiency of coordinate descent methods on huge-scale optimization problems".
  */
 export const randomCoordinateDescent = method({
@@ -155,6 +166,7 @@ export const randomCoordinateDescent = method({
  * Gradient descent with exact line search.
  * Update: `t = argmin_s f(x - s*∇f(x))`; `x+ = x - t*∇f(x)`.
  *
+ * @experimental
  * @see de Klerk, Glineur and Taylor (2017), arXiv:1606.09365.
  */
 export const steepestDescent = method({
@@ -167,6 +179,7 @@ export const steepestDescent = method({
  * Update: `x+ = x - c*(f(x) - f*)/|∇f(x)|^2*∇f(x)`.
  * Parameter: `c` (multiplier of the step size).
  *
+ * @experimental
  * @see Polyak (1969), "Minimization of unsmooth functionals".
  */
 export const polyakGradientDescent = method({
@@ -179,6 +192,7 @@ export const polyakGradientDescent = method({
  * Update: `i ~ 1..n`; `x+ = x - min((f_i(x) - f_i*)/(c*|∇f_i(x)|^2), cap)*∇f_i(x)`.
  * Parameters: `c` (divisor of the step size), `cap` (largest step size).
  *
+ * @experimental
  * @see Loizou et al. (2021), arXiv:2002.10542.
  */
 export const stochasticPolyak = method({
@@ -192,6 +206,7 @@ export const stochasticPolyak = method({
  * `x+ = x - t*∇f_i(x)`.
  * Parameters: `cap` (largest step size), `m` (largest number of reductions), `c` (Armijo constant), `b` (shrink factor).
  *
+ * @experimental
  * @see Vaswani et al. (2019), arXiv:1905.09997.
  */
 export const stochasticLineSearch = method({
@@ -211,6 +226,7 @@ export const stochasticLineSearch = method({
  * `x+ = x - s+*d`.
  * Parameter: `eta` (first step size).
  *
+ * @experimental
  * @see Barzilai and Borwein (1988), "Two-point step size gradient methods".
  */
 export const barzilaiBorwein = method({
@@ -231,6 +247,7 @@ export const barzilaiBorwein = method({
  * `r+ = s+/s`; `x+ = x - s+*∇f(x)`.
  * Parameter: `eta` (first step size).
  *
+ * @experimental
  * @see Malitsky and Mishchenko (2020), arXiv:1910.09529.
  */
 export const adaptiveGradientDescent = method({
@@ -251,6 +268,7 @@ export const adaptiveGradientDescent = method({
  * `r+ = s+/s if |x - x-| > 0 else r`; `x+ = x - s+*∇f(x)`.
  * Parameter: `eta` (first step size).
  *
+ * @experimental
  * @see Malitsky and Mishchenko (2020), arXiv:1910.09529; Malitsky and Mishchenko (2023), arXiv:2308.02261.
  */
 export const slowStartAdaptiveDescent = method({
@@ -268,6 +286,7 @@ export const slowStartAdaptiveDescent = method({
  * Update: `x+ = x - s/max(L0, L1*|∇f(x)|)*∇f(x)`.
  * Parameters: `s` (multiplier of the step size), `L0` (smoothness at a zero gradient), `L1` (its growth with the gradient norm).
  *
+ * @experimental
  * @see Zhang et al. (2020), arXiv:1905.11881.
  */
 export const hardClippedGradientDescent = method({
@@ -280,6 +299,7 @@ export const hardClippedGradientDescent = method({
  * Update: `x+ = proj(x - eta*min(1, tau/|g(x)|)*g(x))`.
  * Parameters: `eta` (step size), `tau` (clipping threshold).
  *
+ * @experimental
  * @see Zhang et al. (2020), arXiv:1912.03194.
  */
 export const clippedSgd = method({
@@ -292,6 +312,7 @@ export const clippedSgd = method({
  * Update: `x+ = x - eta*∇f(x + rho*∇f(x)/|∇f(x)|)`.
  * Parameters: `eta` (step size), `rho` (radius of the ascent step).
  *
+ * @experimental
  * @see Foret et al. (2021), arXiv:2010.01412.
  */
 export const sharpnessAwareMinimization = method({
@@ -304,6 +325,7 @@ export const sharpnessAwareMinimization = method({
  * Update: `x+ = x - eta*∇f(x + rho*∇f(x))`.
  * Parameters: `eta` (step size), `rho` (step size of the ascent).
  *
+ * @experimental
  * @see Andriushchenko and Flammarion (2022), arXiv:2206.06232.
  */
 export const unnormalizedSam = method({
@@ -316,6 +338,7 @@ export const unnormalizedSam = method({
  * Update: `x+ = x - eta*g(x + rho*g(x)/|g(x)|)`.
  * Parameters: `eta` (step size), `rho` (radius of the ascent step).
  *
+ * @experimental
  * @see Foret et al. (2021), arXiv:2010.01412.
  */
 export const stochasticSam = method({
@@ -329,6 +352,7 @@ export const stochasticSam = method({
  * Update: `x+ = x - eta*∇f(x) - eta*lambda*x`.
  * Parameters: `eta` (step size), `lambda` (weight decay).
  *
+ * @experimental
  * @see Loshchilov and Hutter (2019), arXiv:1711.05101.
  */
 export const decayedGradientDescent = method({
@@ -341,6 +365,7 @@ export const decayedGradientDescent = method({
  * Update: `x+ = x - eta*(g(x) + lambda*x) + beta*(x - x-)`.
  * Parameters: `eta` (step size), `lambda` (weight decay), `beta` (momentum; default `0`).
  *
+ * @experimental
  * @see Loshchilov and Hutter (2019), arXiv:1711.05101.
  */
 export const sgdWithWeightDecay = method({
@@ -353,6 +378,7 @@ export const sgdWithWeightDecay = method({
  * Newton's method.
  * Update: `x+ = x - ∇²f(x)^-1*∇f(x)`.
  *
+ * @experimental
  * @see Nocedal and Wright (2006), "Numerical optimization".
  */
 export const newton = method({ title: "Newton's method", steps: 'x+ = x - ∇²f(x)^-1*∇f(x)' });
@@ -362,6 +388,7 @@ export const newton = method({ title: "Newton's method", steps: 'x+ = x - ∇²f
  * Update: `d = ∇²f(x)^-1*∇f(x)`; `x+ = x - d/(1 + sqrt(<∇f(x), d>/s))`.
  * Parameter: `s` (scale of f in the Newton decrement, 1 for the standard method).
  *
+ * @experimental
  * @see Nesterov and Nemirovskii (1994), "Interior-point polynomial algorithms in convex programming".
  */
 export const dampedNewton = method({
@@ -374,6 +401,7 @@ export const dampedNewton = method({
  * Update: `j = 1..b`; `y = x + rho*mean_j g_j(x)`; `x+ = x - eta*mean_j g_j(y)`.
  * Parameters: `b` (batch size), `rho` (step size of the ascent), `eta` (step size).
  *
+ * @experimental
  * @see Andriushchenko and Flammarion (2022), arXiv:2206.06232.
  */
 export const minibatchSam = method({
@@ -386,6 +414,7 @@ export const minibatchSam = method({
  * Update: `v = g(x)`; `x+ = x - eta*(∇f(x + rho*v/|v|) + v - ∇f(x))`.
  * Parameters: `eta` (step size), `rho` (radius of the ascent step).
  *
+ * @experimental
  * @see Foret et al. (2021), arXiv:2010.01412.
  */
 export const additiveNoiseSam = method({
@@ -398,6 +427,7 @@ export const additiveNoiseSam = method({
  * Update: `c ~ 1..n`; `y = x + rho*(∇f_c(x) + mu*x)`; `x+ = x - eta*(∇f_c(y) + mu*y)`.
  * Parameters: `rho` (step size of the ascent), `mu` (weight decay), `eta` (step size).
  *
+ * @experimental
  * @see Andriushchenko and Flammarion (2022), arXiv:2206.06232.
  */
 export const samWithWeightDecay = method({

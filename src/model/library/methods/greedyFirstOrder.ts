@@ -8,6 +8,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameter: `T` (horizon).
  *
+ * @experimental
  * @see Nemirovski and Yudin (1983), "Problem complexity and method efficiency in optimization".
  */
 export const greedyFirstOrder = method({

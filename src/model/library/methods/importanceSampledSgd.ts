@@ -8,6 +8,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Needell, Srebro and Ward (2014), arXiv:1310.5715.
  */
 export const importanceSampledSgd = method({

@@ -8,6 +8,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `al` (pull on a worker), `p` (number of workers).
  *
+ * @experimental
  * @see Zhang, Choromanska and LeCun (2015), arXiv:1412.6651.
  */
 export const roundRobinEasgd = method({

@@ -9,6 +9,7 @@ import { method } from '../../simulation/defineMethod.js';
  * Update: `x+ = x - eta*d(x)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Polyak (1987), "Introduction to optimization".
  */
 export const inexactGradientDescent = method({
@@ -20,6 +21,7 @@ export const inexactGradientDescent = method({
  * The inexact Newton method. `d(x) - ∇f(x)` is the residual of the Newton system.
  * Update: `x+ = x - ∇²f(x)^-1*d(x)`.
  *
+ * @experimental
  * @see Dembo, Eisenstat and Steihaug (1982), "Inexact Newton methods".
  */
 export const inexactNewton = method({ title: 'Inexact Newton', steps: 'x+ = x - ∇²f(x)^-1*d(x)' });
@@ -28,6 +30,7 @@ export const inexactNewton = method({ title: 'Inexact Newton', steps: 'x+ = x - 
  * Exact line search along an inexact gradient `d(x)`.
  * Update: `t = argmin_s f(x - s*d(x))`; `x+ = x - t*d(x)`.
  *
+ * @experimental
  * @see de Klerk, Glineur and Taylor (2017), arXiv:1606.09365.
  */
 export const inexactSteepestDescent = method({

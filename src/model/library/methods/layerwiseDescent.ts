@@ -9,6 +9,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameters: `eta` (relative step length), `s` (lower limit of the layer's norm), `S` (its upper limit).
  *
+ * @experimental
  * @see You et al. (2020), arXiv:1904.00962.
  */
 export const layerwiseDescent = method({

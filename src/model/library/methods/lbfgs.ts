@@ -9,6 +9,7 @@ import { applyInverseHessian, backtracking, type CurvaturePair } from '../search
  * The formulas are pseudocode.
  * Parameters: `m` (memory), `c` (constant of the Armijo condition), `eps` (curvature threshold), `L` (smoothness constant).
  *
+ * @experimental
  * @see Liu and Nocedal (1989), "On the limited memory BFGS method for large scale optimization".
  */
 export const lbfgs = method({

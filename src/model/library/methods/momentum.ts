@@ -16,6 +16,7 @@ export const heavyBall = method({ title: 'Heavy ball', steps: 'x+ = x - eta*∇f
  * Update: `x+ = x - eta*g(x) + beta*(x - x-)`.
  * Parameters: `eta` (step size), `beta` (momentum).
  *
+ * @experimental
  * @see Polyak (1964), "Some methods of speeding up the convergence of iteration methods"; Sebbouh, Gower and Defazio (2021),
  *   arXiv:2006.07867.
  */
@@ -43,6 +44,7 @@ export const nesterov = method({
  * Update: `x+ = y - eta*∇f(y)`; `y+ = x+ + beta*(x+ - x)`.
  * Parameters: `eta` (step size), `beta` (momentum).
  *
+ * @experimental
  * @see Nesterov (2018), "Lectures on convex optimization".
  */
 export const nesterovWithMomentum = method({
@@ -55,6 +57,7 @@ export const nesterovWithMomentum = method({
  * Update: `x+ = y - eta*g(y)`; `y+ = x+ + beta*(x+ - x)`.
  * Parameters: `eta` (step size), `beta` (momentum).
  *
+ * @experimental
  * @see Sutskever et al. (2013), "On the importance of initialization and momentum in deep learning".
  */
 export const stochasticNesterov = method({
@@ -68,6 +71,7 @@ export const stochasticNesterov = method({
  * Update: `m+ = beta*m + g(x)`; `x+ = x - eta*(g(x) + beta*m+)`.
  * Parameters: `beta` (momentum), `eta` (step size).
  *
+ * @experimental
  * @see Bengio, Boulanger-Lewandowski and Pascanu (2013), arXiv:1212.0901.
  */
 export const nesterovSgd = method({
@@ -81,6 +85,7 @@ export const nesterovSgd = method({
  * `y+ = x+ if mod(k + 1, P) = 0 else x+ + (t - 1)/s*(x+ - x)`.
  * Parameters: `P` (iterations between restarts), `eta` (step size).
  *
+ * @experimental
  * @see O'Donoghue and Candès (2015), arXiv:1204.3982.
  */
 export const restartedNesterov = method({
@@ -99,6 +104,7 @@ export const restartedNesterov = method({
  * Update: `t0 = 1`; `t+ = (1 + sqrt(1 + 4*t^2))/2`; `x+ = prox(eta*h, y - eta*∇f(y))`; `y+ = x+ + (t - 1)/t+*(x+ - x)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Beck and Teboulle (2009), "A fast iterative shrinkage-thresholding algorithm for linear inverse problems".
  */
 export const fista = method({
@@ -111,6 +117,7 @@ export const fista = method({
  * Update: `x+ = prox(eta*h, y - eta*∇f(y))`; `y+ = x+ + beta*(x+ - x)`.
  * Parameters: `eta` (step size), `beta` (momentum).
  *
+ * @experimental
  * @see Beck and Teboulle (2009), "A fast iterative shrinkage-thresholding algorithm for linear inverse problems".
  */
 export const fistaWithMomentum = method({
@@ -124,6 +131,7 @@ export const fistaWithMomentum = method({
  * `x+ = y+ + (t - 1)/t+*(y+ - y) + t/t+*(y+ - x)`.
  * Parameters: `T` (horizon), `eta` (step size).
  *
+ * @experimental
  * @see Kim and Fessler (2016), arXiv:1406.5468.
  */
 export const optimizedGradient = method({
@@ -142,6 +150,7 @@ export const optimizedGradient = method({
  * `x+ = z+ + rho^2/(1 - rho^2)*(z+ - z)`.
  * Parameters: `rho` (rate, `1 - 1/sqrt(kappa)`), `L` (smoothness constant).
  *
+ * @experimental
  * @see Van Scoy, Freeman and Lynch (2018), "The fastest known globally convergent first-order method for minimizing strongly
  *   convex functions".
  */
@@ -161,6 +170,7 @@ export const tripleMomentum = method({
  * `z+ = y - ∇f(y)/L`.
  * Parameters: `mu` (strong convexity constant), `L` (smoothness constant).
  *
+ * @experimental
  * @see Taylor and Drori (2022), arXiv:2101.09741.
  */
 export const informationTheoreticExact = method({
@@ -182,6 +192,7 @@ export const informationTheoreticExact = method({
  * `x+ = x - ∇f(x)/c if k = 0 else x + r+*r*(x - x-) - 2*r+/s*∇f(x)`.
  * Parameters: `L` (smoothness constant), `mu` (strong convexity constant).
  *
+ * @experimental
  * @see Golub and Varga (1961), "Chebyshev semi-iterative methods, successive overrelaxation iterative methods, and second order
  *   Richardson iterative methods".
  */
@@ -200,6 +211,7 @@ export const chebyshevIteration = method({
  * Update: `r0 = -∇f(x0)`; `p0 = -∇f(x0)`; `t = |r|^2/<p, ∇²f(x)*p> if <p, ∇²f(x)*p> > 0 else 0`; `x+ = x + t*p`;
  * `r+ = r - t*(∇²f(x)*p)`; `p+ = r+ + |r+|^2/|r|^2*p`.
  *
+ * @experimental
  * @see Hestenes and Stiefel (1952), "Methods of conjugate gradients for solving linear systems".
  */
 export const conjugateGradient = method({
@@ -219,6 +231,7 @@ export const conjugateGradient = method({
  * Update: `y = (x + tau*z)/(1 + tau)`; `x+ = y - eta*g(y)`; `z+ = (1 - tau)*z + tau*y - s*g(y)`.
  * Parameters: `tau` (coupling weight), `eta` (step size), `s` (step size of z; default `tau/mu`).
  *
+ * @experimental
  * @see Vaswani, Bach and Schmidt (2019), arXiv:1810.07288.
  */
 export const acceleratedSgd = method({
@@ -234,6 +247,7 @@ const where = { c: '1/(k + 2)' };
  * Update: `y = (1 - beta)*z + beta*x`; `z+ = z - eta*∇f(y)`; `x+ = (1 - c)*x + c*z+`.
  * Parameters: `beta` (weight of x in the query point), `eta` (step size), `c` (averaging weight; default `1/(k + 2)`).
  *
+ * @experimental
  * @see Defazio et al. (2024), arXiv:2405.15682.
  */
 export const scheduleFree = method({
@@ -247,6 +261,7 @@ export const scheduleFree = method({
  * Update: `y = (1 - beta)*z + beta*x`; `z+ = z - eta*g(y)`; `x+ = (1 - c)*x + c*z+`.
  * Parameters: `beta` (weight of x in the query point), `eta` (step size), `c` (averaging weight; default `1/(k + 2)`).
  *
+ * @experimental
  * @see Defazio et al. (2024), arXiv:2405.15682.
  */
 export const stochasticScheduleFree = method({
@@ -260,6 +275,7 @@ export const stochasticScheduleFree = method({
  * Update: `y = x`; `m times: y = y - eta*g(y)`; `x+ = w*y + (1 - w)*x`.
  * Parameters: `m` (number of inner steps), `eta` (step size), `w` (interpolation weight).
  *
+ * @experimental
  * @see Zhang et al. (2019), arXiv:1907.08610.
  */
 export const lookahead = method({
@@ -272,6 +288,7 @@ export const lookahead = method({
  * Update: `m+ = beta*m + (1 - beta)*g(x)`; `x+ = x - alpha*m+`.
  * Parameters: `beta` (momentum), `alpha` (step size).
  *
+ * @experimental
  * @see Liu, Gao and Yin (2020), arXiv:2007.07989.
  */
 export const movingAverageSgd = method({
@@ -284,6 +301,7 @@ export const movingAverageSgd = method({
  * Update: `y+ = x - s*alpha*g(x)`; `x+ = x - alpha*g(x) + beta*(y+ - y)`.
  * Parameters: `s` (interpolation between the two), `alpha` (step size), `beta` (momentum).
  *
+ * @experimental
  * @see Yan et al. (2018), arXiv:1808.10396.
  */
 export const unifiedMomentum = method({
@@ -296,6 +314,7 @@ export const unifiedMomentum = method({
  * Update: `y = x + beta*(x - x-) - eta*(g(x) + mu*x)`; `x+ = R/max(R, |y|)*y`.
  * Parameters: `beta` (momentum), `eta` (step size), `mu` (weight decay), `R` (radius).
  *
+ * @experimental
  * @see Ramezani-Kebrya et al. (2024), arXiv:1809.04564.
  */
 export const projectedHeavyBall = method({

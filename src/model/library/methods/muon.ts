@@ -56,6 +56,7 @@ function muonStep(
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `beta` (momentum; default `0`), `lambda` (weight decay; default `0`).
  *
+ * @experimental
  * @see Jordan and others (2024), "Muon: an optimizer for hidden layers in neural networks".
  */
 export const muon = method({
@@ -103,6 +104,7 @@ function newtonSchulz(
  * Newton-Schulz steps; default `5`), `first` (linear coefficient; default `3.4445`), `third` (cubic coefficient; default
  * `-4.775`), `fifth` (quintic coefficient; default `2.0315`).
  *
+ * @experimental
  * @see Jordan and others (2024), "Muon: an optimizer for hidden layers in neural networks".
  */
 export const newtonSchulzMuon = method({
@@ -126,6 +128,7 @@ export const newtonSchulzMuon = method({
  * (quintic coefficient; default `2.0315`), `past` (weight of the momentum M; default `beta`), `current` (weight of the gradient
  * G; default `1 - beta`).
  *
+ * @experimental
  * @see Jordan and others (2024), "Muon: an optimizer for hidden layers in neural networks".
  */
 export const nesterovMuon = method({

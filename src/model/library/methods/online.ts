@@ -7,6 +7,7 @@ import { method } from '../../simulation/defineMethod.js';
  * Update: `x+ = proj(x - eta*∇l(x))`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Zinkevich (2003), "Online convex programming and generalized infinitesimal gradient ascent".
  */
 export const onlineGradientDescent = method({
@@ -19,6 +20,7 @@ export const onlineGradientDescent = method({
  * Update: `w = x*exp(-eta*∇l(x))`; `x+ = |x|_1/|w|_1*w`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Kivinen and Warmuth (1997), "Exponentiated gradient versus gradient descent for linear predictors".
  */
 export const exponentiatedGradient = method({

@@ -7,6 +7,7 @@ import { method } from '../../simulation/defineMethod.js';
  * Update: `x+ = x - eta*A(x)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Facchinei and Pang (2003), "Finite-dimensional variational inequalities and complementarity problems".
  */
 export const forwardStep = method({ title: 'Forward step', steps: 'x+ = x - eta*A(x)' });
@@ -16,6 +17,7 @@ export const forwardStep = method({ title: 'Forward step', steps: 'x+ = x - eta*
  * Update: `w = x - eta*A(x)`; `x+ = x - eta*A(w)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Korpelevich (1976), "The extragradient method for finding saddle points and other problems".
  */
 export const extragradient = method({
@@ -28,6 +30,7 @@ export const extragradient = method({
  * Update: `x+ = prox(eta*A, x)`.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Gu and Yang (2020), "Tight sublinear convergence rate of the proximal point algorithm for maximal monotone inclusion
  *   problems".
  */
@@ -41,6 +44,7 @@ export const resolventIteration = method({
  * Update: `y = prox(eta*B, x)`; `x+ = x + theta*(prox(eta*A, 2*y - x) - y)`.
  * Parameters: `eta` (step size), `theta` (relaxation parameter).
  *
+ * @experimental
  * @see Giselsson and Boyd (2017), "Linear convergence and metric selection for Douglas-Rachford splitting and ADMM".
  */
 export const douglasRachford = method({
@@ -53,6 +57,7 @@ export const douglasRachford = method({
  * Update: `x+ = (1 - w)*x + w*T(x)`.
  * Parameter: `w` (averaging weight).
  *
+ * @experimental
  * @see Lieder (2018), "Projection based methods for conic linear programming: optimal first order complexities and norm
  *   constrained quasi Newton methods".
  */
@@ -66,6 +71,7 @@ export const krasnoselskiiMann = method({
  * Update: `x+ = a*x0 + (1 - a)*T(x)`.
  * Parameter: `a` (weight of the anchor).
  *
+ * @experimental
  * @see Lieder (2021), "On the convergence rate of the Halpern-iteration".
  */
 export const halpern = method({ title: 'Halpern iteration', steps: 'x+ = a*x0 + (1 - a)*T(x)' });

@@ -20,6 +20,7 @@ function weights({ space: { scalar } }: MethodContext, horizon: number): Scalar[
  * OGM-G, the time reversal of the optimized gradient method. It minimizes the worst-case gradient norm after T iterations.
  * Parameters: `eta` (step size), `T` (horizon).
  *
+ * @experimental
  * @see Kim and Fessler (2021), arXiv:1803.06600.
  */
 export const optimizedGradientForNorm = method({

@@ -7,6 +7,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameter: `eta` (step size).
  *
+ * @experimental
  * @see Mishchenko, Khaled and Richtárik (2020), arXiv:2006.05988.
  */
 export const randomReshuffling = method({

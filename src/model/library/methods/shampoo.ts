@@ -11,6 +11,7 @@ import { method } from '../../simulation/defineMethod.js';
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `beta` (decay of L and R, 1 in the source), `eps` (initial diagonal of L and R).
  *
+ * @experimental
  * @see Gupta, Koren and Singer (2018), arXiv:1802.09568.
  */
 export const shampoo = method({

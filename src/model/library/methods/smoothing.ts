@@ -7,6 +7,7 @@ import { method } from '../../simulation/defineMethod.js';
  * Update: `i = 1..M`; `u_i ~ normal`; `x+ = x - eta*mean_i g_i(x + s*u_i)`.
  * Parameters: `eta` (step size), `s` (width of the filter), `M` (gradients per iteration).
  *
+ * @experimental
  * @see Bisla, Wang and Choromanska (2022), arXiv:2201.08025.
  */
 export const lpfSgd = method({
@@ -19,6 +20,7 @@ export const lpfSgd = method({
  * Update: `u ~ uniform^d`; `x+ = x - eta*g(x + a*(2*u - 1))`.
  * Parameters: `eta` (step size), `a` (largest perturbation of a coordinate).
  *
+ * @experimental
  * @see Wen et al. (2018), arXiv:1805.07898.
  */
 export const smoothOut = method({
@@ -34,6 +36,7 @@ export const smoothOut = method({
  * Parameters: `eta` (step size), `gamma` (scope), `M` (Langevin steps), `tau` (their step size), `eps` (thermal
  * noise), `alpha` (weight of the newest Langevin iterate).
  *
+ * @experimental
  * @see Chaudhari et al. (2017), arXiv:1611.01838.
  */
 export const entropySgd = method({
@@ -51,6 +54,7 @@ export const entropySgd = method({
  * Update: `u ~ normal`; `x+ = x - eta*g(x + s*u)`.
  * Parameters: `eta` (step size), `s` (width of the filter).
  *
+ * @experimental
  * @see Bisla, Wang and Choromanska (2022), arXiv:2201.08025.
  */
 export const singleSampleLpfSgd = method({

@@ -14,6 +14,7 @@ import { method } from '../../simulation/defineMethod.js';
  * Parameters: `alpha` (step size), `beta1` (decay of the first moment), `beta2` (decay of the second moment), `eps` (regularizer
  * of the denominator).
  *
+ * @experimental
  * @see Vyas et al. (2024), "SOAP: improving and stabilizing Shampoo using Adam", Algorithm 3.
  */
 export const eagerSoap = method({

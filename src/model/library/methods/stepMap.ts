@@ -46,6 +46,7 @@ const TOLERANCE = 1e-8;
  * Computes the affine map of one iteration of a linear method, by running it from zero and from unit states. The state is the
  * iterate followed by the named variables, which must include everything that the method stores.
  *
+ * @experimental
  * @param stateNames - The names of the state variables, or 'all' for all those of the update rule.
  * @param start - The initial point.
  * @throws {@link DefinitionError} if the iteration is not affine, or changes with k.

@@ -36,6 +36,7 @@ function limitedMemoryMatrix(space: Space, memory: number, L: Scalar) {
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `m` (memory), `L` (smoothness constant).
  *
+ * @experimental
  * @see Mokhtari and Ribeiro (2015), "Global convergence of online limited memory BFGS".
  */
 export const scheduledLbfgs = method({
@@ -64,6 +65,7 @@ export const scheduledLbfgs = method({
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `N` (epoch length), `m` (memory), `B` (batch size), `P` (steps between pairs), `L` (smoothness constant).
  *
+ * @experimental
  * @see Moritz, Nishihara and Jordan (2016), "A linearly-convergent stochastic L-BFGS algorithm".
  */
 export const svrgLbfgs = method({

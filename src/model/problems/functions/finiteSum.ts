@@ -4,7 +4,7 @@ import type { Constants, ScenarioProblem } from '../declaredFacts.js';
 import type { Objective, Proximal } from '../problem.js';
 import { linear } from './linear.js';
 import { shifted } from './shifted.js';
-import { mean, sum } from './sum.js';
+import { meanObjective, sumObjective } from './sum.js';
 
 /**
  * Builds a finite sum with a planted minimizer: `f(x) = mean_i (piece_i(x - x*) + <t_i, x - x*>)`, where the `t_i` are
@@ -18,7 +18,7 @@ export function planted(
 ): ScenarioProblem {
   const components = pieces.map((piece, i) => {
     const linearTerm = linearTerms?.[i];
-    return shifted(linearTerm ? sum([piece, linear(linearTerm)]) : piece, minimizer);
+    return shifted(linearTerm ? sumObjective([piece, linear(linearTerm)]) : piece, minimizer);
   });
   return {
     dim: start.length,
@@ -26,7 +26,7 @@ export function planted(
     minimizer,
     minimum: 0,
     proximal,
-    objective: mean(components),
+    objective: meanObjective(components),
     components,
     constants,
   };

@@ -13,10 +13,10 @@ import type { Objective } from '../problem.js';
  * @param temperature - The number t > 0, in F.
  * @throws {@link DefinitionError} if there is no row, or the rows differ in length.
  * @example
- * logSumExp([[1], [-1]], 0.5).dim; // 1
+ * logSumExpObjective([[1], [-1]], 0.5).dim; // 1
  * @see Nesterov (2005), "Smooth minimization of non-smooth functions".
  */
-export function logSumExp(rows: readonly (readonly number[])[], temperature: number): Objective {
+export function logSumExpObjective(rows: readonly (readonly number[])[], temperature: number): Objective {
   const dim = countColumns('logSumExp, rows', rows);
   const n = rows.length;
   return {

@@ -12,9 +12,9 @@ import type { Objective } from '../problem.js';
  * @param offsets - The n numbers `b_i`, in F. Default: zeros.
  * @throws {@link DefinitionError} if there is no row, or the lengths do not agree.
  * @example
- * maxOfAffine([[1], [-2]]).dim; // 1
+ * maxOfAffineObjective([[1], [-2]]).dim; // 1
  */
-export function maxOfAffine(
+export function maxOfAffineObjective(
   rows: readonly (readonly number[])[],
   offsets: readonly number[] = rows.map(() => 0),
 ): Objective {

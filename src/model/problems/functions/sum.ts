@@ -14,9 +14,9 @@ import type { Objective } from '../problem.js';
  * @throws {@link DefinitionError} if there is no piece, the dimensions differ, or the number of weights is not n.
  * @example
  * // Logistic regression with the ridge term 0.1*|x|^2/2.
- * sum([ridges(logistic, [[1, 2]]), diagonalQuadratic([1, 1])], [1, 0.1]).dim; // 2
+ * sumObjective([ridges(logistic, [[1, 2]]), diagonalQuadratic([1, 1])], [1, 0.1]).dim; // 2
  */
-export function sum(
+export function sumObjective(
   pieces: readonly Objective[],
   weights: readonly number[] = pieces.map(() => 1),
   divisor = 1,
@@ -78,12 +78,12 @@ export function sum(
  *
  * @throws {@link DefinitionError} if there is no piece, or the dimensions differ.
  * @example
- * mean([diagonalQuadratic([1], [-1]), diagonalQuadratic([1], [1])]).dim; // 1
+ * meanObjective([diagonalQuadratic([1], [-1]), diagonalQuadratic([1], [1])]).dim; // 1
  */
-export function mean(pieces: readonly Objective[]): Objective {
-  const total = sum(pieces);
+export function meanObjective(pieces: readonly Objective[]): Objective {
+  const total = sumObjective(pieces);
   return {
-    ...sum(
+    ...sumObjective(
       pieces,
       pieces.map(() => 1 / pieces.length),
     ),

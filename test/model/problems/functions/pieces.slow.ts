@@ -7,8 +7,8 @@ import { factorization } from '../../../../src/model/problems/functions/factoriz
 import { linear } from '../../../../src/model/problems/functions/linear.js';
 import { cosine, doubleWell, square, wavySquare } from '../../../../src/model/problems/functions/links.js';
 import { logisticDivergence } from '../../../../src/model/problems/functions/logisticDivergence.js';
-import { logSumExp } from '../../../../src/model/problems/functions/logSumExp.js';
-import { maxOfAffine } from '../../../../src/model/problems/functions/maxOfAffine.js';
+import { logSumExpObjective } from '../../../../src/model/problems/functions/logSumExp.js';
+import { maxOfAffineObjective } from '../../../../src/model/problems/functions/maxOfAffine.js';
 import { phaseRetrieval } from '../../../../src/model/problems/functions/phaseRetrieval.js';
 import { quadraticForm } from '../../../../src/model/problems/functions/quadraticForm.js';
 import { resistingMax } from '../../../../src/model/problems/functions/resistingMax.js';
@@ -16,7 +16,7 @@ import { ridges, separable } from '../../../../src/model/problems/functions/ridg
 import { rotated } from '../../../../src/model/problems/functions/rotated.js';
 import { sawtooth } from '../../../../src/model/problems/functions/sawtooth.js';
 import { shifted } from '../../../../src/model/problems/functions/shifted.js';
-import { mean, sum } from '../../../../src/model/problems/functions/sum.js';
+import { meanObjective, sumObjective } from '../../../../src/model/problems/functions/sum.js';
 import { sumOfSquares, sumOfSquaresHessian } from '../../../../src/model/problems/functions/sumOfSquares.js';
 import { threeSlopes } from '../../../../src/model/problems/functions/threeSlopes.js';
 import { twoLayerNetwork } from '../../../../src/model/problems/functions/twoLayerNetwork.js';
@@ -80,11 +80,11 @@ const pieces: Record<string, Draw> = {
     terms: (x) => 100 * (1 + squares(x)),
   }),
   sum: (random, d) => ({
-    piece: sum([separable(doubleWell, positives(d, random)), linear(vector(d, random))], [2, -1]),
+    piece: sumObjective([separable(doubleWell, positives(d, random)), linear(vector(d, random))], [2, -1]),
     terms: (x) => 100 * (1 + squares(x) ** 2),
   }),
   mean: (random, d) => ({
-    piece: mean([sumOfSquares(matrix(2, d, random), 1), linear(vector(d, random)), constant(d, 1)]),
+    piece: meanObjective([sumOfSquares(matrix(2, d, random), 1), linear(vector(d, random)), constant(d, 1)]),
     terms: (x) => 100 * (1 + squares(x)),
   }),
   shifted(random, d) {
@@ -102,7 +102,7 @@ const pieces: Record<string, Draw> = {
     const rows = matrix(4, d, random);
     const temperature = Math.exp(random.normal());
     return {
-      piece: logSumExp(rows, temperature),
+      piece: logSumExpObjective(rows, temperature),
       terms: (x) => 10 * (temperature + Math.sqrt(squares(rows.flat()) * (1 + squares(x)))),
     };
   },
@@ -117,7 +117,7 @@ const pieces: Record<string, Draw> = {
     const rows = matrix(4, d, random);
     const offsets = vector(4, random);
     return {
-      piece: maxOfAffine(rows, offsets),
+      piece: maxOfAffineObjective(rows, offsets),
       terms: (x) => Math.sqrt(squares(rows.flat()) * squares(x)) + Math.sqrt(squares(offsets)),
     };
   },
@@ -191,7 +191,7 @@ describe('pieces with a planted minimizer', () => {
   });
 
   it('log-sum-exp of rows that sum to zero is stationary at 0 with value 0', () => {
-    const piece = logSumExp(
+    const piece = logSumExpObjective(
       [
         [1, 2],
         [-3, 1],

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { absolute, huberLink, logistic, square } from '../../../../src/model/problems/functions/links.js';
 import { ridges } from '../../../../src/model/problems/functions/ridges.js';
 import { StackedRidges } from '../../../../src/model/problems/functions/stackedRidges.js';
-import { sum } from '../../../../src/model/problems/functions/sum.js';
+import { sumObjective } from '../../../../src/model/problems/functions/sum.js';
 import type { Objective } from '../../../../src/model/problems/problem.js';
 import { interpretFloat } from '../../../../src/model/simulation/interpret.js';
 import { Arena } from '../../../../src/numerics/arena.js';
@@ -70,7 +70,7 @@ describe('StackedRidges', () => {
         ]),
       ],
       [singleRidge(absolute()), singleRidge(absolute())],
-      [singleRidge(), sum([singleRidge(), singleRidge()])],
+      [singleRidge(), sumObjective([singleRidge(), singleRidge()])],
     ];
     for (const functions of others) expect(StackedRidges.of(functions, arena)).toBeUndefined();
   });
