@@ -10,9 +10,9 @@
  * - Add a term h, or a network: `l1Norm`, `boxSet`, `simplexSet`, `mixingMatrix`.
  * - Certify a constant: `largestCurvature`, `smallestCurvature`, `safelyAbove`, `safelyBelow`.
  *
- * A link function is a function of one variable with its derivative. The dimension is d, and a matrix is a list of its rows.
- * Units are in terms of F (function value) and X (distance). An argument `A` is the arithmetic (a {@link Field}), so that the same
- * code runs in float64 and in high precision.
+ * A link function is a function of one variable with its derivative. The dimension is d, and a matrix is a list of its
+ * rows. Units are in terms of F (function value) and X (distance). An argument `A` is the arithmetic (a {@link Field}),
+ * so that the same code runs in float64 and in high precision.
  *
  * @module
  */

@@ -1,8 +1,8 @@
 /**
  * `boundlab/internal`: the further building blocks that the built-in scenarios and theorems use.
  *
- * This is not part of the public API, and any version may change it. It is exported so that a copy of a built-in scenario runs in
- * your project. The stable building blocks are in `boundlab/functions`.
+ * This is not part of the public API, and any version may change it. It is exported so that a copy of a built-in
+ * scenario runs in your project. The stable building blocks are in `boundlab/functions`.
  *
  * @module
  */

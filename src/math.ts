@@ -1,5 +1,6 @@
 /**
- * `boundlab/math`: vectors, matrices, graphs, small networks and distributions, for computations that are written as code.
+ * `boundlab/math`: vectors, matrices, graphs, small networks and distributions, for computations that are written as
+ * code.
  *
  * @module
  */

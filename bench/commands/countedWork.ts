@@ -1,4 +1,7 @@
-/** Compares counted work with processor time: `npm run bench -- work`. It fails if a unit of work takes very unequal times. */
+/**
+ * Compares counted work with processor time: `npm run bench -- work`. It fails if a unit of work takes very unequal
+ * times.
+ */
 
 import { WORK_PER_SECOND, workDone } from '../../src/common/work.js';
 import { check } from '../../src/index.js';

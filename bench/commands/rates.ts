@@ -1,4 +1,7 @@
-/** Runs `boundlab reproduce` on every rate of the handbook, each in its own process. Results and figures go to report/rates. */
+/**
+ * Runs `boundlab reproduce` on every rate of the handbook, each in its own process. Results and figures go to
+ * report/rates.
+ */
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';

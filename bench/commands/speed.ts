@@ -1,5 +1,6 @@
 /**
- * Compares the speed of this checkout with another built one: `npm run bench -- speed CHECKOUT [ROW...] [CASES.json...]`.
+ * Compares the speed of this checkout with another built one:
+ * `npm run bench -- speed CHECKOUT [ROW...] [CASES.json...]`.
  *
  * The rows are `first`, `sgd`, `fedavg`, `users`, `d-psgd`, `unproved`, `survey` and `pepit`.
  * A file of cases is a list of `{ id, args }`, whose `check` commands are run with `--quick`.
@@ -37,7 +38,9 @@ const stated = theorems['decentralized/d-psgd'];
 export default { ...stated, claims: stated.claims.map((claim) => ({ ...claim, proof: undefined })) };
 `;
 
-/** Returns the rows of the wall time and the processor time. Each checkout has a list of runs, which `select` reduces. */
+/**
+ * Returns the rows of the wall time and the processor time. Each checkout has a list of runs, which `select` reduces.
+ */
 const timeRows = (name: string, runs: readonly (readonly TimedProcess[])[], select = Math.max): Row[] => [
   [`${name}, wall seconds`, runs.map((all) => select(...all.map(({ wallSeconds }) => wallSeconds)))],
   [`${name}, processor seconds`, runs.map((all) => select(...all.map(({ seconds }) => seconds)))],

@@ -1,4 +1,6 @@
-/** Small edits that make a method or a scenario wrong. If a line moves, aim its edit at the new place, but keep the bug. */
+/**
+ * Small edits that make a method or a scenario wrong. If a line moves, aim its edit at the new place, but keep the bug.
+ */
 
 export interface Bug {
   /** The row of the survey that it affects. */

@@ -1,6 +1,6 @@
 /**
- * True stochastic theorems without written proofs. A check that does not pass is a false alarm. Each bound is attained, or
- * approached, on f = L |x|^2/2, unless its comment names another problem.
+ * True stochastic theorems without written proofs. A check that does not pass is a false alarm. Each bound is attained,
+ * or approached, on f = L |x|^2/2, unless its comment names another problem.
  */
 
 import type { Rules, TheoremSpec } from '../../src/model/reader/theoremSpec.js';
@@ -76,7 +76,8 @@ export const TRUE_SET: Readonly<Record<string, TheoremSpec<Rules>>> = {
     where: ['0 < eta <= 1/L'],
     claim: 'E[dist] <= sqrt((1 - eta*mu)^(2*k)*D^2 + eta*sigma2/(mu*(2 - eta*mu)))',
   },
-  // Markov's inequality for the same bound. Tight for eta = 1/L and noise that is nonzero with a probability near delta.
+  // Markov's inequality for the same bound. Tight for eta = 1/L and noise that is nonzero with a probability near
+  // delta.
   markov: {
     assumes: [...STRONGLY_CONVEX, 'unbiased', 'bounded-variance(sigma2)'],
     method: SGD,

@@ -1,4 +1,7 @@
-/** Lists why the first claim of each handbook theorem has no proof, without searching: `npm run bench -- missing-proofs`. */
+/**
+ * Lists why the first claim of each handbook theorem has no proof, without searching:
+ * `npm run bench -- missing-proofs`.
+ */
 
 import { library } from '../../src/api/handbook.js';
 import { WORK_PER_SECOND } from '../../src/common/work.js';

@@ -1,4 +1,7 @@
-/** Times the proof search on new theorems, and runs it on their false variants: `npm run bench -- proof-search [NAME...]`. */
+/**
+ * Times the proof search on new theorems, and runs it on their false variants:
+ * `npm run bench -- proof-search [NAME...]`.
+ */
 
 import { WORK_PER_SECOND } from '../../src/common/work.js';
 import { proveClaim } from '../../src/engines/proofs/prove.js';

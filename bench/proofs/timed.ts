@@ -1,6 +1,6 @@
 /**
- * The timed program of bench/proofs/index.ts. `check` lists the proved claims, `check "ID CLAIM"` times one check in a cold
- * and in a warm process, and `search "ID CLAIM"` searches for the proof without using the stored one.
+ * The timed program of bench/proofs/index.ts. `check` lists the proved claims, `check "ID CLAIM"` times one check in a
+ * cold and in a warm process, and `search "ID CLAIM"` searches for the proof without using the stored one.
  */
 import { checkClaim, proveClaim } from '../../src/engines/proofs/prove.js';
 import { theorems } from '../../theorems/index.generated.js';

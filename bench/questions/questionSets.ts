@@ -48,8 +48,8 @@ export const OWN_QUESTIONS: readonly TheoremJson[] = [
 export const SCHEDULE: TheoremJson = { assumes: SMOOTH, method: 'x+ = x - ?_k*∇f(x)', claim: 'f(x) - f* <= ?' };
 
 /**
- * The theorems whose inferred formula goes to the proof search: eight with plain gradient steps, two with line searches,
- * three with momentum or proximal steps, and one whose formula has a parameter s.
+ * The theorems whose inferred formula goes to the proof search: eight with plain gradient steps, two with line
+ * searches, three with momentum or proximal steps, and one whose formula has a parameter s.
  */
 export const TO_PROVE: readonly string[] = [
   'gd/convex-last-iterate-exact',

@@ -1,6 +1,6 @@
 /**
- * The timed program of bench/questions/index.ts. It answers questions one by one, appends each result to a file, and prints
- * all as JSON.
+ * The timed program of bench/questions/index.ts. It answers questions one by one, appends each result to a file, and
+ * prints all as JSON.
  */
 import { appendFileSync } from 'node:fs';
 import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';

@@ -1,6 +1,6 @@
 /**
- * The timed program of the simulation benchmark. bench/simulation/index.ts bundles it like the package, and runs it in a
- * process or a worker.
+ * The timed program of the simulation benchmark. bench/simulation/index.ts bundles it like the package, and runs it in
+ * a process or a worker.
  */
 
 import { parentPort, workerData } from 'node:worker_threads';

@@ -103,7 +103,9 @@ const exampleNames = (words: readonly string[]): string[] =>
 /** The examples in which PEPit solves the same SDP. */
 export const comparableExamples = (): string[] => exampleNames([]).filter(isAlike);
 
-/** Returns the total times and a row for each example in which both programs solve the same SDP, from one run of each. */
+/**
+ * Returns the total times and a row for each example in which both programs solve the same SDP, from one run of each.
+ */
 export const worstCaseTables = (): Promise<{ readonly totals: string; readonly examples: string }> =>
   inProcess('worstCase/timed.ts', (run: (job: string) => Measured[]) => {
     const names = comparableExamples();

@@ -1,5 +1,6 @@
 /**
- * The timed program of bench/worstCase/index.ts. It solves the examples that the command line names, and prints their times.
+ * The timed program of bench/worstCase/index.ts. It solves the examples that the command line names, and prints their
+ * times.
  */
 import { setV8Flags } from '../../src/api/node/jitFlags.js';
 import { answer } from '../../src/engines/pep/worstCase.js';

@@ -33,8 +33,8 @@ export function qsgdOutcomes(A: Field, x: readonly Scalar[], levels: number): Ou
 }
 
 /**
- * QSGD stochastic quantization with s = `levels`. It is unbiased with `omega = min(d/(4*s^2), sqrt(d)/s)`, because each entry's
- * rounding variance is at most 1/4, and their sum is at most `s*sqrt(d)`.
+ * QSGD stochastic quantization with s = `levels`. It is unbiased with `omega = min(d/(4*s^2), sqrt(d)/s)`, because each
+ * entry's rounding variance is at most 1/4, and their sum is at most `s*sqrt(d)`.
  *
  * @experimental
  * @see Alistarh et al. (2017), arXiv:1610.02132.

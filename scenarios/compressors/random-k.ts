@@ -47,7 +47,10 @@ export const randomK = compressor({
   },
 });
 
-/** Keeps k = `entries` random entries and multiplies them by d/k. It is unbiased with exactly omega = d/k - 1 for every vector. @experimental */
+/**
+ * Keeps k = `entries` random entries and multiplies them by d/k. It is unbiased with exactly omega = d/k - 1 for every
+ * vector. @experimental
+ */
 export const scaledRandomK = compressor({
   title: 'Random-k, scaled to be unbiased',
   satisfies: ['unbiased-compressor(omega)'],

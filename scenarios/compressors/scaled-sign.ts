@@ -3,8 +3,8 @@ import { record } from 'boundlab/functions';
 import { dimensionOf } from './dimension-of.js';
 
 /**
- * The one-bit compressor `C(x) = |x|_1/d*sign(x)`, with sign(0) = 0. Since `|C(x) - x|^2 <= |x|^2 - |x|_1^2/d`, it has delta =
- * 1/d.
+ * The one-bit compressor `C(x) = |x|_1/d*sign(x)`, with sign(0) = 0. Since `|C(x) - x|^2 <= |x|^2 - |x|_1^2/d`, it has
+ * delta = 1/d.
  *
  * @experimental
  * @see Karimireddy et al. (2019), arXiv:1901.09847.

@@ -1,7 +1,10 @@
 import { compressor } from 'boundlab';
 import { choice, record } from 'boundlab/functions';
 
-/** The compressor `C(x) = (1 - relativeError)*x`. Its error is always parallel to x, so it accumulates as fast as possible. @experimental */
+/**
+ * The compressor `C(x) = (1 - relativeError)*x`. Its error is always parallel to x, so it accumulates as fast as
+ * possible. @experimental
+ */
 export const shrink = compressor({
   title: 'Shrinking by a constant factor',
   satisfies: ['contraction(delta)'],

@@ -3,7 +3,8 @@ import { record } from 'boundlab/functions';
 import { dimensionOf, entriesKept } from './dimension-of.js';
 
 /**
- * Keeps the k = `entries` entries of largest magnitude, and the first at a tie. It has delta = k/d, which equal magnitudes attain.
+ * Keeps the k = `entries` entries of largest magnitude, and the first at a tie. It has delta = k/d, which equal
+ * magnitudes attain.
  *
  * @experimental
  * @see Stich, Cordonnier and Jaggi (2018), arXiv:1809.07599.

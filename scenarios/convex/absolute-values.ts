@@ -3,8 +3,8 @@ import { absolute, list, positive, real, record, separable, shifted } from 'boun
 import { lengthOf, separableFlow, slide } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i weights_i*|x_i - center_i|`, with the minimum 0, the Lipschitz constant `|weights|`, and the subgradient 0 at
- * the kinks.
+ * `f(x) = sum_i weights_i*|x_i - center_i|`, with the minimum 0, the Lipschitz constant `|weights|`, and the
+ * subgradient 0 at the kinks.
  * @experimental
  */
 export const absoluteValues = scenario({

@@ -3,8 +3,8 @@ import { generatedAs, list, positive, record } from 'boundlab/functions';
 import { resistingSlopes } from 'boundlab/internal';
 
 /**
- * The worst convex 1-Lipschitz function for the subgradient method with the step sizes `steps`, in units of D/G. It has the form
- * `f(x) = max(0, max_i <g_i, x>)`, and the initial point is at distance 1 from the minimizer 0.
+ * The worst convex 1-Lipschitz function for the subgradient method with the step sizes `steps`, in units of D/G. It has
+ * the form `f(x) = max(0, max_i <g_i, x>)`, and the initial point is at distance 1 from the minimizer 0.
  *
  * @experimental
  * @see docs/explanation/derivations.md, and the theorem schedule/any-schedule-last-iterate-exact.

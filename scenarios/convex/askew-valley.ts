@@ -14,9 +14,10 @@ import {
 import { HUBER } from '../formulas.js';
 
 /**
- * A valley that is not aligned with the coordinates: `f(x) = L*<u, x>^2/(2*|u|^2) + l*sum_i huber(x_i, kink)` with u = (1,
- * `direction`), and the minimum 0 at 0. The initial point is on the valley floor, where the gradient is a multiple of (1, -1, 0,
- * ..., 0). The first steps then increase the 1-norm and the maximum norm of the gradient, which random initial points rarely do.
+ * A valley that is not aligned with the coordinates: `f(x) = L*<u, x>^2/(2*|u|^2) + l*sum_i huber(x_i, kink)` with u =
+ * (1, `direction`), and the minimum 0 at 0. The initial point is on the valley floor, where the gradient is a multiple
+ * of (1, -1, 0, ..., 0). The first steps then increase the 1-norm and the maximum norm of the gradient, which random
+ * initial points rarely do.
  * @experimental
  */
 export const askewValley = scenario({

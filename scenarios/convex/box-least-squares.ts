@@ -18,9 +18,9 @@ import { boxCorner, sumOfSquares } from 'boundlab/internal';
 import { hasNonzeroRow } from './rows.js';
 
 /**
- * `f(x) = |A*(x - c)|^2/2 + <g, x - c>` on the box `|x_i| <= 1`, with the minimum 0 at c and `L = lambda_max(A^T*A)`. A has the
- * given `rows`. Coordinate i of c is on the boundary if `face` is 1 or -1, where `multipliers` gives the size of g, and is `interior`
- * otherwise.
+ * `f(x) = |A*(x - c)|^2/2 + <g, x - c>` on the box `|x_i| <= 1`, with the minimum 0 at c and `L = lambda_max(A^T*A)`. A
+ * has the given `rows`. Coordinate i of c is on the boundary if `face` is 1 or -1, where `multipliers` gives the size
+ * of g, and is `interior` otherwise.
  * @experimental
  */
 export const boxLeastSquares = scenario({

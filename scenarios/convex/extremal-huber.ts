@@ -4,8 +4,8 @@ import { count } from 'boundlab/internal';
 import { HUBER } from '../formulas.js';
 
 /**
- * The worst smooth convex function for `steps` iterations of gradient descent with the step size h/L. It is a Huber function
- * with the kink `D/(2*steps*h + 1)`, started at distance D from its minimizer 0.
+ * The worst smooth convex function for `steps` iterations of gradient descent with the step size h/L. It is a Huber
+ * function with the kink `D/(2*steps*h + 1)`, started at distance D from its minimizer 0.
  *
  * @experimental
  * @see Drori and Teboulle (2014), arXiv:1206.3209.

@@ -4,9 +4,9 @@ import { absolutePower, powerFlow, separableFlow } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 /**
- * `f(x) = weight*sum_i |x_i|^power` for power > 2, with the minimum 0 at 0. In d dimensions, the gradient norm is at least
- * `power*weight*d^(1/power - 1/2)*(f/weight)^(1 - 1/power)`. On the initial sublevel set, the curvature is at most
- * `power*(power - 1)*weight*(f(x0)/weight)^(1 - 2/power)`.
+ * `f(x) = weight*sum_i |x_i|^power` for power > 2, with the minimum 0 at 0. In d dimensions, the gradient norm is at
+ * least `power*weight*d^(1/power - 1/2)*(f/weight)^(1 - 1/power)`. On the initial sublevel set, the curvature is at
+ * most `power*(power - 1)*weight*(f(x0)/weight)^(1 - 2/power)`.
  * @experimental
  */
 export const flatBottom = scenario({

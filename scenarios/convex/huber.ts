@@ -4,8 +4,8 @@ import { huberFlow, separableFlow } from 'boundlab/internal';
 import { HUBER } from '../formulas.js';
 
 /**
- * The Huber function of one variable: `L/2*x^2` for `|x| <= kink`, and `L*kink*|x| - L/2*kink^2` otherwise. It attains the
- * bounds of gradient descent on smooth convex functions if the last iterate is at the kink.
+ * The Huber function of one variable: `L/2*x^2` for `|x| <= kink`, and `L*kink*|x| - L/2*kink^2` otherwise. It attains
+ * the bounds of gradient descent on smooth convex functions if the last iterate is at the kink.
  *
  * @example
  * on(huber({ L: 1, kink: 1 / 3, start: 1 }), { T: 1 });

@@ -2,7 +2,9 @@ import { scenario } from 'boundlab';
 import { list, positive, real, record, ridges } from 'boundlab/functions';
 import { hyperbolicCosine, planted } from 'boundlab/internal';
 
-/** `f(x) = cosh(steepness*x) - 1`, which is (L0, L1)-smooth with `L0 = steepness^2` and `L1 = steepness`. @experimental */
+/**
+ * `f(x) = cosh(steepness*x) - 1`, which is (L0, L1)-smooth with `L0 = steepness^2` and `L1 = steepness`. @experimental
+ */
 export const hyperbolicBowl = scenario({
   title: 'Hyperbolic cosine',
   formula: 'f(x) = cosh(steepness*x) - 1',

@@ -19,9 +19,9 @@ import { LASSO_TERM } from '../formulas.js';
 import { hasNonzeroRow } from './rows.js';
 
 /**
- * A lasso with a planted solution c: `F(x) = |A*(x - c)|^2/2 - weight*<s, x> + weight*|x|_1`, where s is a subgradient of the
- * 1-norm at c. The minimum is 0, and `L = lambda_max(A^T*A)`. `support` marks the nonzero coordinates of c, `values` gives them,
- * and `dual` is s on the others.
+ * A lasso with a planted solution c: `F(x) = |A*(x - c)|^2/2 - weight*<s, x> + weight*|x|_1`, where s is a subgradient
+ * of the 1-norm at c. The minimum is 0, and `L = lambda_max(A^T*A)`. `support` marks the nonzero coordinates of c,
+ * `values` gives them, and `dual` is s on the others.
  * @experimental
  */
 export const lasso = scenario({

@@ -16,9 +16,9 @@ import { BALANCED_ROWS } from '../formulas.js';
 import { hasNonzeroRow, withBalancingRow } from './rows.js';
 
 /**
- * `f(x) = t*log(mean_i exp(<a_i, x - center>/t))` with t = `temperature`. The `rows` are integers that sum to 0, so the minimum
- * is exactly 0 at the center. It has `G = max_i |a_i|` and `L = max_ij |a_i - a_j|^2/(4*t)`, since a variance is at most a
- * quarter of the squared range.
+ * `f(x) = t*log(mean_i exp(<a_i, x - center>/t))` with t = `temperature`. The `rows` are integers that sum to 0, so the
+ * minimum is exactly 0 at the center. It has `G = max_i |a_i|` and `L = max_ij |a_i - a_j|^2/(4*t)`, since a variance
+ * is at most a quarter of the squared range.
  * @experimental
  */
 export const logSumExp = scenario({

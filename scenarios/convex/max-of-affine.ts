@@ -15,8 +15,8 @@ import { BALANCED_ROWS } from '../formulas.js';
 import { hasNonzeroRow, withBalancingRow } from './rows.js';
 
 /**
- * `f(x) = max(max_i <rows_i, y>, max_j (<cuts_j, y> - offsets_j))` with `y = x - center`. The rows are integers that sum to 0
- * and the offsets are nonnegative, so the minimum is 0 at the center. The subgradient is the first active row.
+ * `f(x) = max(max_i <rows_i, y>, max_j (<cuts_j, y> - offsets_j))` with `y = x - center`. The rows are integers that
+ * sum to 0 and the offsets are nonnegative, so the minimum is 0 at the center. The subgradient is the first active row.
  * @experimental
  */
 export const maxOfAffine = scenario({

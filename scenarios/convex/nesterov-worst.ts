@@ -3,8 +3,9 @@ import { positive, record, shifted } from 'boundlab/functions';
 import { matrixOrder, sumOfSquares, sumOfSquaresHessian } from 'boundlab/internal';
 
 /**
- * Nesterov's worst smooth convex function: `f(x) = L/8*(y_1^2 + sum_i (y_i - y_{i+1})^2 + y_d^2)`, where `y = x - c` and
- * `c_i = unit*(d + 1 - i)`. From the initial point 0, each gradient reveals one more coordinate. The minimum is 0 at c.
+ * Nesterov's worst smooth convex function: `f(x) = L/8*(y_1^2 + sum_i (y_i - y_{i+1})^2 + y_d^2)`, where `y = x - c`
+ * and `c_i = unit*(d + 1 - i)`. From the initial point 0, each gradient reveals one more coordinate. The minimum is 0
+ * at c.
  *
  * @experimental
  * @see Nesterov (2018), "Lectures on convex optimization".

@@ -5,8 +5,8 @@ import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 import { hasNonzeroRow } from './rows.js';
 
 /**
- * Logistic regression `mean_i log(1 + exp(-(margins_i + <a_i, x - center>)))`, minus its tangent at the center, where the
- * minimum is then 0. For the `rows` a_i, `L = lambda_max(mean_i a_i*a_i^T)/4` and `G = mean_i |a_i|`.
+ * Logistic regression `mean_i log(1 + exp(-(margins_i + <a_i, x - center>)))`, minus its tangent at the center, where
+ * the minimum is then 0. For the `rows` a_i, `L = lambda_max(mean_i a_i*a_i^T)/4` and `G = mean_i |a_i|`.
  * @experimental
  */
 export const plantedLogistic = scenario({

@@ -2,7 +2,10 @@ import { scenario } from 'boundlab';
 import { positive, real, record, separable } from 'boundlab/functions';
 import { absolutePower } from 'boundlab/internal';
 
-/** `f(x) = |x|^power` for 1 < power < 2. It is convex and differentiable, but not smooth at its minimizer 0. @experimental */
+/**
+ * `f(x) = |x|^power` for 1 < power < 2. It is convex and differentiable, but not smooth at its minimizer 0.
+ * @experimental
+ */
 export const power = scenario({
   title: 'Power of the absolute value',
   formula: 'f(x) = |x|^power',

@@ -2,7 +2,10 @@ import { scenario } from 'boundlab';
 import { positive, real, record, safelyAbove, separable } from 'boundlab/functions';
 import { quartic as link } from 'boundlab/internal';
 
-/** `f(x) = weight*x^4/4`. It is convex, too flat at its minimizer 0 for a linear rate, and smooth only on sublevel sets. @experimental */
+/**
+ * `f(x) = weight*x^4/4`. It is convex, too flat at its minimizer 0 for a linear rate, and smooth only on sublevel sets.
+ * @experimental
+ */
 export const quartic = scenario({
   title: 'Quartic of one variable',
   formula: 'f(x) = weight*x^4/4',

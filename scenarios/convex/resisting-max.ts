@@ -3,9 +3,9 @@ import { boxSet, positive, record, safelyAbove } from 'boundlab/functions';
 import { count, resistingMax as piece } from 'boundlab/internal';
 
 /**
- * The worst Lipschitz convex function for n subgradients: `f(x) = G*max(max_i x_i, |x - x0| - s*sqrt(n))`, where all coordinates
- * of x0 are s. The minimum is 0 at 0. Ties go to the first coordinate, so the best of n points has at least the value
- * `G*s = G*D/sqrt(n)`.
+ * The worst Lipschitz convex function for n subgradients: `f(x) = G*max(max_i x_i, |x - x0| - s*sqrt(n))`, where all
+ * coordinates of x0 are s. The minimum is 0 at 0. Ties go to the first coordinate, so the best of n points has at least
+ * the value `G*s = G*D/sqrt(n)`.
  *
  * @experimental
  * @see Drori and Teboulle (2016), "An optimal variant of Kelley's cutting-plane method".

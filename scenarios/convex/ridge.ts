@@ -3,8 +3,8 @@ import { maxOfAffineObjective, positive, real, record } from 'boundlab/functions
 import { lengthOf } from 'boundlab/internal';
 
 /**
- * `f(x) = weight*max(0, a*x_1 + b*|x_2|)` with a = `cosine` and `a^2 + b^2 = 1`. It starts on the kink `x_2 = 0`, where a
- * subgradient points mostly sideways. Random initial points are never on a kink.
+ * `f(x) = weight*max(0, a*x_1 + b*|x_2|)` with a = `cosine` and `a^2 + b^2 = 1`. It starts on the kink `x_2 = 0`, where
+ * a subgradient points mostly sideways. Random initial points are never on a kink.
  * @experimental
  */
 export const ridge = scenario({

@@ -10,9 +10,9 @@ const fits = ({ dataset, start }: { dataset: DatasetName; start: number[] }): bo
   start.length <= columnsOf(dataset, 'regression');
 
 /**
- * `f(x) = mean_i (<a_i, x> - b_i)^2/2` on the first `samples` rows of a data set, with an intercept and standardized features;
- * the length of `start` sets their number. The targets are iris petal width, penguin body mass, log wages, or the digit 3
- * against 8. L, mu and the minimizer are computed from the data.
+ * `f(x) = mean_i (<a_i, x> - b_i)^2/2` on the first `samples` rows of a data set, with an intercept and standardized
+ * features; the length of `start` sets their number. The targets are iris petal width, penguin body mass, log wages, or
+ * the digit 3 against 8. L, mu and the minimizer are computed from the data.
  * @experimental
  */
 export const leastSquares = scenario({

@@ -7,17 +7,17 @@ import { type Fitted, fittedLogistic } from './fit.js';
 import { columnsOf, DATASETS } from './tables.js';
 
 /**
- * Sets the initial point at the fraction `startFraction` of the way from the minimizer to `start`, so that points near the
- * minimizer are tested.
+ * Sets the initial point at the fraction `startFraction` of the way from the minimizer to `start`, so that points near
+ * the minimizer are tested.
  */
 function started(fitted: Fitted, start: readonly number[], startFraction: number) {
   return { ...fitted, start: start.map((xi, i) => fitted.minimizer[i] + startFraction * (xi - fitted.minimizer[i])) };
 }
 
 /**
- * `f(x) = mean_i log(1 + exp(-y_i*<a_i, x>))` on the first `samples` rows of a data set, with an intercept and one or two
- * standardized features. The labels are Iris virginica, penguin sex, union membership, or the digit 8 against 3. With so few
- * features the classes are not separable, so a minimizer exists. It, L and G are computed from the data.
+ * `f(x) = mean_i log(1 + exp(-y_i*<a_i, x>))` on the first `samples` rows of a data set, with an intercept and one or
+ * two standardized features. The labels are Iris virginica, penguin sex, union membership, or the digit 8 against 3.
+ * With so few features the classes are not separable, so a minimizer exists. It, L and G are computed from the data.
  * @experimental
  */
 export const logisticRegression = scenario({
@@ -56,7 +56,10 @@ export const logisticRegression = scenario({
     started(fittedLogistic(dataset, samples, start.length, 0), start, startFraction),
 });
 
-/** {@link logisticRegression} with `ridge/2*|x|^2` added to each component. It allows separable classes and up to ten columns. @experimental */
+/**
+ * {@link logisticRegression} with `ridge/2*|x|^2` added to each component. It allows separable classes and up to ten
+ * columns. @experimental
+ */
 export const regularizedLogistic = scenario({
   title: 'Regularized logistic regression on real data',
   formula: `f_i(x) = log(1 + exp(-b_i*<a_i, x>)) + ridge/2*|x|^2; ${DATA_ROWS}`,

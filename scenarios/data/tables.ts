@@ -106,7 +106,10 @@ function fullDesign(name: DatasetName, task: Task): Design {
   return found;
 }
 
-/** Returns the first `samples` rows and `columns` columns of a built-in data set, with the targets of a task. @experimental */
+/**
+ * Returns the first `samples` rows and `columns` columns of a built-in data set, with the targets of a task.
+ * @experimental
+ */
 export function loadDataset(name: DatasetName, task: Task, samples: number, columns: number): Design {
   const { rows, targets } = fullDesign(name, task);
   return { rows: rows.slice(0, samples).map((row) => row.slice(0, columns)), targets: targets.slice(0, samples) };

@@ -4,8 +4,9 @@ import { balanced, convexity, similarity, smoothness, tiltedMatrix } from 'bound
 import { BALANCED_TILTS } from '../formulas.js';
 
 /**
- * Worker m has `f_m(x) = <x, A_m*x>/2 + <linearTerm_m, x>` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The last linear term is replaced so
- * that these terms sum to exactly 0, and the mean has the minimum 0 at 0. `start` and the three vectors of each worker have the same length d.
+ * Worker m has `f_m(x) = <x, A_m*x>/2 + <linearTerm_m, x>` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The last
+ * linear term is replaced so that these terms sum to exactly 0, and the mean has the minimum 0 at 0. `start` and the
+ * three vectors of each worker have the same length d.
  * @experimental
  */
 export const pulledQuadratics = scenario({

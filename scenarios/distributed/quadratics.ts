@@ -3,8 +3,8 @@ import { list, meanObjective, positive, quadraticForm, real, record } from 'boun
 import { proxOfForms, smoothness, tiltedMatrix } from 'boundlab/internal';
 
 /**
- * Worker m has `f_m(x) = <x - center_m, A_m*(x - center_m)>/2` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The minimizer of the
- * mean is not representable in float64 in general, so none is certified.
+ * Worker m has `f_m(x) = <x - center_m, A_m*(x - center_m)>/2` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The
+ * minimizer of the mean is not representable in float64 in general, so none is certified.
  * @experimental
  */
 export const quadratics = scenario({

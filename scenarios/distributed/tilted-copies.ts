@@ -17,8 +17,8 @@ import { balanced } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../formulas.js';
 
 /**
- * All workers have the same quadratic or wavy function, each plus a linear term from `linearTerms`. The linear terms sum to exactly 0, and
- * the gradient dissimilarity is the same everywhere.
+ * All workers have the same quadratic or wavy function, each plus a linear term from `linearTerms`. The linear terms
+ * sum to exactly 0, and the gradient dissimilarity is the same everywhere.
  * @experimental
  */
 export const tiltedCopies = scenario({

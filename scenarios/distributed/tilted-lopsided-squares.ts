@@ -4,7 +4,10 @@ import { scenario } from 'boundlab';
 import { linear, positive, real, record, safelyAbove, sumObjective } from 'boundlab/functions';
 import { lopsidedSquare } from '../strongly-convex/lopsided-square.js';
 
-/** Two workers have the losses `f(x) + tilt*x` and `f(x) - tilt*x`, where f has the curvature 1 for x > 0, and `low` otherwise. @experimental */
+/**
+ * Two workers have the losses `f(x) + tilt*x` and `f(x) - tilt*x`, where f has the curvature 1 for x > 0, and `low`
+ * otherwise. @experimental
+ */
 export const tiltedLopsidedSquares = scenario({
   title: 'Piecewise quadratic with opposite tilts for two workers',
   formula: 'f_i(x) = (max(x, 0)^2 + min(low, 1)*min(x, 0)^2)/2 +- tilt*x',

@@ -16,7 +16,10 @@ import { balanced, wavySquare } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../formulas.js';
 import { WAVY_MU } from '../pl/wavy-square.js';
 
-/** Each worker has the PL function `weight*(x^2 + 3*sin(x)^2)` plus a linear term. The linear terms sum to exactly 0. @experimental */
+/**
+ * Each worker has the PL function `weight*(x^2 + 3*sin(x)^2)` plus a linear term. The linear terms sum to exactly 0.
+ * @experimental
+ */
 export const tiltedWavySquares = scenario({
   title: 'A non-convex PL function with a different linear term for each worker',
   formula: `f_i(x) = weight*(x^2 + 3*sin(x)^2) + t_i*x; ${BALANCED_TILTS}`,

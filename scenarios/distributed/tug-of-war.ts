@@ -3,8 +3,8 @@ import { absolute, list, meanObjective, real, record, separable, shifted, sumObj
 import { constant } from 'boundlab/internal';
 
 /**
- * The first of n workers has `n*|x|`, and each other one has `|x - b_i| - |b_i|` for one of the `points`. The first outweighs
- * the others, so the minimum is 0 at 0.
+ * The first of n workers has `n*|x|`, and each other one has `|x - b_i| - |b_i|` for one of the `points`. The first
+ * outweighs the others, so the minimum is 0 at 0.
  * @experimental
  */
 export const tugOfWar = scenario({

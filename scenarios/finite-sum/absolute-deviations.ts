@@ -43,8 +43,8 @@ export const absoluteDeviations = scenario({
 });
 
 /**
- * {@link absoluteDeviations} with the minimizer 0, on the box `[-below, above]^d`. `start` ranges from -1 at the lower end to 1
- * at the upper end.
+ * {@link absoluteDeviations} with the minimizer 0, on the box `[-below, above]^d`. `start` ranges from -1 at the lower
+ * end to 1 at the upper end.
  * @experimental
  */
 export const absoluteDeviationsOnBox = scenario({

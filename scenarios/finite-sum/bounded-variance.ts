@@ -1,4 +1,6 @@
-/** Finite sums whose sampled gradients have bounded variance on the whole space, although the mean is strongly convex. */
+/**
+ * Finite sums whose sampled gradients have bounded variance on the whole space, although the mean is strongly convex.
+ */
 
 import { scenario } from 'boundlab';
 import {
@@ -78,8 +80,9 @@ const LOGISTIC = { rows: table('m', 'd', real(-2, 2)), ridge: positive(0.05, 5) 
 const SIZES = { m: [1, 2], d: [1, 3] } as const;
 
 /**
- * The logistic loss of each row a_i under both labels, plus ridge/2 |x|^2. The minimizer is 0. The gradient of each loss
- * has norm at most |a_i|, and the ridge term is common to all components, so the variance is at most the mean of |a_i|^2.
+ * The logistic loss of each row a_i under both labels, plus ridge/2 |x|^2. The minimizer is 0. The gradient of each
+ * loss has norm at most |a_i|, and the ridge term is common to all components, so the variance is at most the mean of
+ * |a_i|^2.
  */
 function regularizedLogistic(rows: readonly number[][], ridge: number, start: readonly number[]) {
   const penalty = diagonalQuadratic(start.map(() => ridge));
@@ -102,8 +105,8 @@ function regularizedLogistic(rows: readonly number[][], ridge: number, start: re
 }
 
 /**
- * Ridge-regularized logistic regression in which each row occurs with both labels. The noise of a sampled component depends on
- * the point.
+ * Ridge-regularized logistic regression in which each row occurs with both labels. The noise of a sampled component
+ * depends on the point.
  * @experimental
  */
 export const ridgeLogistic = scenario({
@@ -121,7 +124,10 @@ export const ridgeLogistic = scenario({
   build: ({ rows, ridge, start }) => regularizedLogistic(rows, ridge, start),
 });
 
-/** {@link ridgeLogistic} on the box `[-radius, radius]^d`, where the gradient is bounded. `start` is in units of the radius. @experimental */
+/**
+ * {@link ridgeLogistic} on the box `[-radius, radius]^d`, where the gradient is bounded. `start` is in units of the
+ * radius. @experimental
+ */
 export const ridgeLogisticOnBox = scenario({
   title: 'Regularized logistic regression on a box',
   formula: 'f_{2i-1}(x), f_{2i}(x) = log((1 + exp(±<rows_i, x>))/2) + ridge/2*|x|^2 for |x_j| <= radius',

@@ -3,8 +3,8 @@ import { filter, list, real, record, ridges, table } from 'boundlab/functions';
 import { logCosh, meanSquare, planted, roundedUp } from 'boundlab/internal';
 
 /**
- * Logistic regression in which each of the `rows` occurs with both labels. With `u = x - minimizer`, the two losses minus log 2
- * are `log(cosh(<a_i, u>/2)) ± <a_i, u>/2`.
+ * Logistic regression in which each of the `rows` occurs with both labels. With `u = x - minimizer`, the two losses
+ * minus log 2 are `log(cosh(<a_i, u>/2)) ± <a_i, u>/2`.
  * @experimental
  */
 export const contradictingLabels = scenario({

@@ -5,11 +5,12 @@ import { integer, linear, maxOfAffineObjective, meanObjective, positive, record 
 import { roundedUp } from 'boundlab/internal';
 
 /**
- * A run on the first loss stays at 0. One step on the second raises all coordinates above the margin, and each later step
- * lowers only one of them. After t steps, the two runs are about sqrt(t) step sizes apart.
+ * A run on the first loss stays at 0. One step on the second raises all coordinates above the margin, and each later
+ * step lowers only one of them. After t steps, the two runs are about sqrt(t) step sizes apart.
  *
  * @experimental
- * @see Bassily, Feldman, Guzmán and Talwar (2020), "Stability of stochastic gradient descent on nonsmooth convex losses".
+ * @see Bassily, Feldman, Guzmán and Talwar (2020), "Stability of stochastic gradient descent on nonsmooth convex
+ *   losses".
  */
 export const coordinateMaxima = scenario({
   title: 'Maximum of many coordinates',

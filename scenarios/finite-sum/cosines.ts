@@ -17,7 +17,10 @@ const instance = filter(
 const waves = (rows: readonly number[][]) => rows.map((row) => ridges(cosine, [row]));
 const lengths = (rows: readonly number[][]): number[] => rows.map((row) => Math.hypot(...row));
 
-/** `f_i(x) = 1 - cos(<rows_i, x - minimizer>)`: bounded, smooth and nonconvex components with a common minimizer. @experimental */
+/**
+ * `f_i(x) = 1 - cos(<rows_i, x - minimizer>)`: bounded, smooth and nonconvex components with a common minimizer.
+ * @experimental
+ */
 export const cosines = scenario({
   title: 'Cosines with a common minimizer',
   formula: 'f_i(x) = 1 - cos(<rows_i, x - minimizer>)',
@@ -45,7 +48,8 @@ export const cosines = scenario({
 });
 
 /**
- * {@link cosines}, certified only as smooth in the mean square, so that some components may be much steeper than that constant.
+ * {@link cosines}, certified only as smooth in the mean square, so that some components may be much steeper than that
+ * constant.
  * @experimental
  */
 export const unevenCosines = scenario({

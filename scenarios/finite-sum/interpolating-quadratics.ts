@@ -53,8 +53,8 @@ const meanCurvatures = ({ curvatures }: Shared): number[] =>
   curvatures[0].map((_, j) => curvatures.reduce((sum, spectrum) => sum + spectrum[j] / curvatures.length, 0));
 
 /**
- * {@link interpolatingQuadratics} in which every coordinate has a positive curvature in some component, so that the mean is
- * strongly convex.
+ * {@link interpolatingQuadratics} in which every coordinate has a positive curvature in some component, so that the
+ * mean is strongly convex.
  * @experimental
  */
 export const coveringQuadratics = scenario({

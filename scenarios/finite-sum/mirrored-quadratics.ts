@@ -4,9 +4,9 @@ import { planted, roundedUp } from 'boundlab/internal';
 import { REFLECTION } from '../formulas.js';
 
 /**
- * Two quadratics in the plane with the eigenvalues mu and L, and the gradients `±linearTerm` along the second axis at 0. They are
- * mirror images in the first axis, and `angle` sets the reflection that turns them away from the axes. The mean has the minimum
- * 0 at 0.
+ * Two quadratics in the plane with the eigenvalues mu and L, and the gradients `±linearTerm` along the second axis at
+ * 0. They are mirror images in the first axis, and `angle` sets the reflection that turns them away from the axes. The
+ * mean has the minimum 0 at 0.
  * @experimental
  */
 export const mirroredQuadratics = scenario({

@@ -3,8 +3,8 @@ import { positive, real, record } from 'boundlab/functions';
 import { tiltedSum } from 'boundlab/internal';
 
 /**
- * Two quadratics of one variable with the curvatures `steep` and `flat` and opposite linear terms. It starts near the minimizer
- * 0 of their mean, so the error comes from local steps or sampling rather than from the initial distance.
+ * Two quadratics of one variable with the curvatures `steep` and `flat` and opposite linear terms. It starts near the
+ * minimizer 0 of their mean, so the error comes from local steps or sampling rather than from the initial distance.
  * @experimental
  */
 export const settledWorkers = scenario({

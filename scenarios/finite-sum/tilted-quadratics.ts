@@ -24,8 +24,8 @@ const fields = {
 };
 
 /**
- * `f_i(x) = sum_j curvatures_ij/2*u_j^2 + <t_i, u>` with `u = x - minimizer`. The t_i are the cyclic differences of the integer
- * `linearTerms`, so the minimizer of the mean need not minimize any component.
+ * `f_i(x) = sum_j curvatures_ij/2*u_j^2 + <t_i, u>` with `u = x - minimizer`. The t_i are the cyclic differences of the
+ * integer `linearTerms`, so the minimizer of the mean need not minimize any component.
  * @experimental
  */
 export const tiltedQuadratics = scenario({

@@ -4,8 +4,8 @@ import { roundedUp, tiltedSum } from 'boundlab/internal';
 import { CYCLIC_TILTS } from '../formulas.js';
 
 /**
- * A finite sum of tilted diagonal quadratics whose smoothness constants are known integer multiples of h, for importance
- * sampling. Each curvature is a fraction of its component's constant.
+ * A finite sum of tilted diagonal quadratics whose smoothness constants are known integer multiples of h, for
+ * importance sampling. Each curvature is a fraction of its component's constant.
  * @experimental
  */
 export const unequalCurvatures = scenario({

@@ -17,7 +17,8 @@ const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, s
   record({ L: constant, anchors: points, heights, linearTerm: vector, slopes, offsets, start: vector }, sizes);
 
 /**
- * {@link smoothConvexInterpolant} plus {@link convexInterpolant}, tilted so that their subgradients cancel at the minimizer 0.
+ * {@link smoothConvexInterpolant} plus {@link convexInterpolant}, tilted so that their subgradients cancel at the
+ * minimizer 0.
  * @experimental
  */
 export const compositeConvexInterpolant = scenario({

@@ -24,8 +24,8 @@ const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, s
   );
 
 /**
- * {@link smoothStronglyConvexInterpolant} plus {@link convexInterpolant}, tilted so that their subgradients cancel at the
- * minimizer 0.
+ * {@link smoothStronglyConvexInterpolant} plus {@link convexInterpolant}, tilted so that their subgradients cancel at
+ * the minimizer 0.
  * @experimental
  */
 export const compositeStronglyConvexInterpolant = scenario({

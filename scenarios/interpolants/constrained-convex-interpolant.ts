@@ -17,8 +17,8 @@ const shape = ({ slopes, offsets, points }: Fields, vertices: typeof points, sta
   record({ slopes, offsets, linearTerm: start, vertices, start }, sizes);
 
 /**
- * `f(x) = <linearTerm, x> + max(0, max_i (<a_i, x> - b_i))` on the convex hull of points. At the minimizer 0, the subgradient `linearTerm`
- * is normal to the set.
+ * `f(x) = <linearTerm, x> + max(0, max_i (<a_i, x> - b_i))` on the convex hull of points. At the minimizer 0, the
+ * subgradient `linearTerm` is normal to the set.
  * @experimental
  */
 export const constrainedConvexInterpolant = scenario({

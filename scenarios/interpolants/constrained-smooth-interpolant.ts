@@ -20,7 +20,10 @@ const shape = (
   sizes: Lengths,
 ) => record({ L: constant, anchors: points, heights, linearTerm: start, vertices, start }, sizes);
 
-/** {@link smoothConvexInterpolant} on the convex hull of points. At the minimizer 0, its gradient is normal to the set. @experimental */
+/**
+ * {@link smoothConvexInterpolant} on the convex hull of points. At the minimizer 0, its gradient is normal to the set.
+ * @experimental
+ */
 export const constrainedSmoothInterpolant = scenario({
   title: 'Smooth convex interpolant on a polytope',
   formula: `f(x) = <linearTerm, x> + ${envelope('L')} ${POLYTOPE}`,

@@ -7,8 +7,9 @@ const shape = ({ slopes, offsets, vector }: Fields, sizes: Lengths) =>
   record({ slopes, offsets, start: vector }, { d: sizes.d, m: sizes.m });
 
 /**
- * `f(x) = max(0, max_i (<slopes_i, x> - offsets_i))` with nonnegative offsets, and its proximal step. G is the largest norm of a
- * slope, or 1 if f is 0. These functions interpolate any convex function with a minimizer at finitely many points.
+ * `f(x) = max(0, max_i (<slopes_i, x> - offsets_i))` with nonnegative offsets, and its proximal step. G is the largest
+ * norm of a slope, or 1 if f is 0. These functions interpolate any convex function with a minimizer at finitely many
+ * points.
  * @experimental
  */
 export const convexInterpolant = scenario({

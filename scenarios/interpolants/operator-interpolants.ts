@@ -25,8 +25,8 @@ const scaled = ({ constant, points, vector }: Fields, sizes: Lengths) =>
   record({ constant, points, images: points, start: vector }, { d: sizes.d, n: sizes.n });
 
 /**
- * A nonexpansive map with the fixed point 0 that maps the given points to their images, if any such map does. These maps include
- * the worst cases of PEPs.
+ * A nonexpansive map with the fixed point 0 that maps the given points to their images, if any such map does. These
+ * maps include the worst cases of PEPs.
  * @experimental
  */
 export const nonexpansiveMapInterpolant = scenario({

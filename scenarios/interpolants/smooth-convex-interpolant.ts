@@ -15,8 +15,9 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
   record({ L: constant, anchors: points, heights, start: vector }, { d: sizes.d, n: sizes.n });
 
 /**
- * The convex envelope of `L/2*|x|^2` and the quadratics `L/2*|x - anchors_i|^2 + heights_i`, with nonnegative heights. These
- * functions interpolate any smooth convex function at finitely many points, so they include the worst cases of PEPs.
+ * The convex envelope of `L/2*|x|^2` and the quadratics `L/2*|x - anchors_i|^2 + heights_i`, with nonnegative heights.
+ * These functions interpolate any smooth convex function at finitely many points, so they include the worst cases of
+ * PEPs.
  *
  * @experimental
  * @see Taylor, Hendrickx and Glineur (2017), arXiv:1502.05666.

@@ -19,8 +19,8 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
   );
 
 /**
- * `mu/2*|x|^2` plus a {@link smoothConvexInterpolant} with the constant L - mu. These functions interpolate any smooth strongly
- * convex function at finitely many points.
+ * `mu/2*|x|^2` plus a {@link smoothConvexInterpolant} with the constant L - mu. These functions interpolate any smooth
+ * strongly convex function at finitely many points.
  *
  * @experimental
  * @see Taylor, Hendrickx and Glineur (2017), arXiv:1502.05666.

@@ -20,11 +20,12 @@ const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
   );
 
 /**
- * `-rho/2*|x|^2` plus a convex envelope of quadratics of the curvature L + rho, with the minimum 0 at 0. These functions
- * interpolate any function with a minimizer and curvatures in [-rho, L] at finitely many points.
+ * `-rho/2*|x|^2` plus a convex envelope of quadratics of the curvature L + rho, with the minimum 0 at 0. These
+ * functions interpolate any function with a minimizer and curvatures in [-rho, L] at finitely many points.
  *
  * @experimental
- * @see Drori and Shamir (2020), "The complexity of finding stationary points with stochastic gradient descent", for rho = L.
+ * @see Drori and Shamir (2020), "The complexity of finding stationary points with stochastic gradient descent", for rho
+ *   = L.
  */
 export const smoothWeaklyConvexInterpolant = scenario({
   title: 'Smooth interpolant, convex or not',

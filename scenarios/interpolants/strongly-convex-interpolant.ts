@@ -14,8 +14,8 @@ const shape = ({ constant, slopes, offsets, vector }: Fields, sizes: Lengths) =>
   record({ mu: constant, slopes, offsets, start: vector }, { d: sizes.d, m: sizes.m });
 
 /**
- * `mu/2*|x|^2` plus a {@link convexInterpolant}. These functions interpolate any strongly convex function at finitely many
- * points.
+ * `mu/2*|x|^2` plus a {@link convexInterpolant}. These functions interpolate any strongly convex function at finitely
+ * many points.
  * @experimental
  */
 export const stronglyConvexInterpolant = scenario({

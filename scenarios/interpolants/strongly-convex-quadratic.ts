@@ -17,8 +17,8 @@ const shape = ({ constant, vector }: Fields, spectrum: typeof vector, { d }: Len
   );
 
 /**
- * A diagonal quadratic with eigenvalues in [mu, L], which need not include the ends. These functions include the worst cases
- * over quadratics.
+ * A diagonal quadratic with eigenvalues in [mu, L], which need not include the ends. These functions include the worst
+ * cases over quadratics.
  * @experimental
  */
 export const stronglyConvexQuadratic = scenario({

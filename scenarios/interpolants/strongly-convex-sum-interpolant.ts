@@ -29,7 +29,10 @@ const shape = (fields: Fields, sizes: Lengths) =>
     ({ mu, L, components, linearTerms }) => mu < L && linearTerms.length === components.length - 1,
   );
 
-/** The mean of smooth strongly convex interpolants, tilted so that their gradients cancel at the minimizer 0. @experimental */
+/**
+ * The mean of smooth strongly convex interpolants, tilted so that their gradients cancel at the minimizer 0.
+ * @experimental
+ */
 export const stronglyConvexSumInterpolant = scenario({
   title: 'Mean of smooth strongly convex interpolants',
   formula: `f_i(x) = <t_i, x> + mu/2*|x|^2 + ${envelope('(L - mu)')} with the data of component i; ${BALANCED_TILTS}`,

@@ -65,7 +65,10 @@ function linearModel(link: Link, { rows, offsets }: Table, constants: Constants,
   };
 }
 
-/** Logistic regression on n generated examples with noisy labels. Stability experiments draw their samples from it. @experimental */
+/**
+ * Logistic regression on n generated examples with noisy labels. Stability experiments draw their samples from it.
+ * @experimental
+ */
 export const plantedClassification = scenario({
   title: 'Logistic regression, noisy labels',
   formula: 'f_i(x) = log(1 + exp(-<a_i, x>)), with random unit vectors a_i',
@@ -81,7 +84,10 @@ export const plantedClassification = scenario({
 /** Undamped Newton steps from 0 reach the minimizer to rounding error well within this number. */
 const NEWTON_STEPS = 12;
 
-/** A ridge-regularized model, solved by Newton's method. Every coordinate starts at the distance `start` from the minimizer. */
+/**
+ * A ridge-regularized model, solved by Newton's method. Every coordinate starts at the distance `start` from the
+ * minimizer.
+ */
 function regularized(
   link: Link,
   curvature: (t: number) => number,

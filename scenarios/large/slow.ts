@@ -1,8 +1,8 @@
 /**
  * Simple families of functions that can make first-order methods slow at every horizon, condition number and size.
  *
- * They serve the tests of O(...) claims, and `experimentOnly` keeps them out of the ordinary random tests. `scaling` says how
- * those tests vary each field: as a named scale, or within [R^a, R^b] for exponents [a, b] and a growing R.
+ * They serve the tests of O(...) claims, and `experimentOnly` keeps them out of the ordinary random tests. `scaling`
+ * says how those tests vary each field: as a named scale, or within [R^a, R^b] for exponents [a, b] and a growing R.
  */
 
 import { scenario } from 'boundlab';
@@ -34,7 +34,10 @@ const curvatureBounds = ({ scale, kappa }: { scale: number; kappa: number }): Co
   L: scale,
 });
 
-/** Quadratic with two curvatures: `f(x) = scale*(first*x_1^2 + others*sum_{i>1} x_i^2)/2`, each curvature at least 1/kappa. @experimental */
+/**
+ * Quadratic with two curvatures: `f(x) = scale*(first*x_1^2 + others*sum_{i>1} x_i^2)/2`, each curvature at least
+ * 1/kappa. @experimental
+ */
 export const twoCurvatures = scenario({
   title: 'Quadratic with two curvatures',
   formula: 'f(x) = scale*(first*x_1^2 + others*sum_{i>1} x_i^2)/2, each curvature at least 1/kappa',
@@ -58,8 +61,8 @@ export const twoCurvatures = scenario({
 });
 
 /**
- * Piecewise quadratic with four curvatures: `f(x) = scale*sum_i phi(x_i)`, with the curvatures left, near, middle, far and the
- * knots 0, a*D, b*D. The heavy-ball method can cycle on these functions (Lessard, Recht and Packard 2016).
+ * Piecewise quadratic with four curvatures: `f(x) = scale*sum_i phi(x_i)`, with the curvatures left, near, middle, far
+ * and the knots 0, a*D, b*D. The heavy-ball method can cycle on these functions (Lessard, Recht and Packard 2016).
  * @experimental
  */
 export const fourCurvatures = scenario({
@@ -111,8 +114,8 @@ export const fourCurvatures = scenario({
 });
 
 /**
- * Sum of two kinds of quadratics with a common minimizer: `f_i(x) = scale*(c_i*x_1^2 + commonCurvature*x_2^2)/2`, with c_i = firstCurvature for the
- * first `firstFraction*n` components, else others.
+ * Sum of two kinds of quadratics with a common minimizer: `f_i(x) = scale*(c_i*x_1^2 + commonCurvature*x_2^2)/2`, with
+ * c_i = firstCurvature for the first `firstFraction*n` components, else others.
  * @experimental
  */
 export const twoKindsOfComponents = scenario({

@@ -21,9 +21,9 @@ const smallestSquaredSingularValue = (rows: readonly number[][]): number =>
   safelyBelow(smallestCurvature(transposed(rows)));
 
 /**
- * Underdetermined least squares `f(w) = |X*(w - center)|^2/2`, started at `center + X^T*offset`, so that the center is the
- * nearest interpolant. L and the PL constant are the extreme squared singular values of X, rounded outward. The `rows` of X, the
- * center and the offset are in units of 1/4.
+ * Underdetermined least squares `f(w) = |X*(w - center)|^2/2`, started at `center + X^T*offset`, so that the center is
+ * the nearest interpolant. L and the PL constant are the extreme squared singular values of X, rounded outward. The
+ * `rows` of X, the center and the offset are in units of 1/4.
  * @experimental
  */
 export const interpolatingRegression = scenario({

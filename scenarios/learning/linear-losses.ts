@@ -14,8 +14,8 @@ import {
 import { lengthOf } from 'boundlab/internal';
 
 /**
- * The linear losses `f_i(w) = <z_i, w>`, on which the runs of SGD on two samples separate as fast as convexity allows. G is the
- * largest norm of an example, and L is declared.
+ * The linear losses `f_i(w) = <z_i, w>`, on which the runs of SGD on two samples separate as fast as convexity allows.
+ * G is the largest norm of an example, and L is declared.
  * @experimental
  */
 export const linearLosses = scenario({

@@ -16,8 +16,8 @@ import {
 import { HUBER } from '../formulas.js';
 
 /**
- * Huber losses with the minimum 0 at each of the `examples`. Far from the examples they are linear, so the runs of SGD on two
- * samples separate as fast as on {@link linearLosses}.
+ * Huber losses with the minimum 0 at each of the `examples`. Far from the examples they are linear, so the runs of SGD
+ * on two samples separate as fast as on {@link linearLosses}.
  * @experimental
  */
 export const shiftedHuberLosses = scenario({

@@ -4,8 +4,9 @@ import { roundedUp } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 /**
- * `f(X) = sum_k |<rows_k, diag(X)>|` on square matrices, started at a diagonal matrix, with the minimum 0 at 0. All gradients
- * are diagonal, so methods that orthogonalize them become sign descent. G is the largest norm of a signed sum of the rows.
+ * `f(X) = sum_k |<rows_k, diag(X)>|` on square matrices, started at a diagonal matrix, with the minimum 0 at 0. All
+ * gradients are diagonal, so methods that orthogonalize them become sign descent. G is the largest norm of a signed sum
+ * of the rows.
  * @experimental
  */
 export const absoluteDiagonal = scenario({

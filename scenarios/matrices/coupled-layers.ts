@@ -3,8 +3,9 @@ import { list, positive, quadraticForm, real, record, safelyAbove, table } from 
 import { steepestIn } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i h_i/2*|x_i|^2 + (sum_i <t_i, x_i>)^2/2` for layers x_i, with h = `curvatures` and t = `coupling`. The norm of a
- * step is its largest norm in one layer, and the smoothness constant in that norm is `sum_i h_i + (sum_i |t_i|)^2`.
+ * `f(x) = sum_i h_i/2*|x_i|^2 + (sum_i <t_i, x_i>)^2/2` for layers x_i, with h = `curvatures` and t = `coupling`. The
+ * norm of a step is its largest norm in one layer, and the smoothness constant in that norm is
+ * `sum_i h_i + (sum_i |t_i|)^2`.
  * @experimental
  */
 export const coupledLayers = scenario({

@@ -3,8 +3,8 @@ import { choice, diagonalQuadratic, real, record, safelyAbove, table } from 'bou
 import { largestDual, largestSquare, NORMS, steepestIn } from 'boundlab/internal';
 
 /**
- * `f(X) = |X - target|_F^2/2` on m by n matrices, started at 0. Its smoothness constant in the chosen `norm` is `min(m, n)` for
- * the spectral norm, and `m*n` for the largest entry.
+ * `f(X) = |X - target|_F^2/2` on m by n matrices, started at 0. Its smoothness constant in the chosen `norm` is
+ * `min(m, n)` for the spectral norm, and `m*n` for the largest entry.
  * @experimental
  */
 export const distanceToMatrix = scenario({

@@ -40,8 +40,8 @@ function distanceBy(link: Link, L: number, norm: Norm, target: readonly (readonl
 }
 
 /**
- * The sum of `t^2 + 3*sin(t)^2` over the entries t of `X - target`. It is nonconvex with a curvature of at most 8, and steps are
- * measured in the chosen `norm`.
+ * The sum of `t^2 + 3*sin(t)^2` over the entries t of `X - target`. It is nonconvex with a curvature of at most 8, and
+ * steps are measured in the chosen `norm`.
  * @experimental
  */
 export const wavyDistance = scenario({
@@ -56,7 +56,10 @@ export const wavyDistance = scenario({
   },
 });
 
-/** The sum of `huber(t, kink)` over the entries t of `X - target`. Steps are measured in the chosen `norm`. @experimental */
+/**
+ * The sum of `huber(t, kink)` over the entries t of `X - target`. Steps are measured in the chosen `norm`.
+ * @experimental
+ */
 export const huberDistance = scenario({
   title: 'Huber distance to a matrix',
   formula: `f(X) = sum_ij huber(X_ij - target_ij, kink), ${HUBER}`,

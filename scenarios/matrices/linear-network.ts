@@ -3,9 +3,10 @@ import { largestCurvature, positive, real, record, table } from 'boundlab/functi
 import { linearNetwork as piece, plainKernels } from 'boundlab/internal';
 
 /**
- * The nonconvex loss `f(V, W) = mean_i |W*V*x_i - y_i|^2/2 + ridge/2*(|V|^2 + |W|^2)`, started at V = `inner` and W = `outer`.
- * On the initial sublevel set, the squared norm of the weights is at most `R^2 = 2*f0/ridge`, and the mean squared residual at
- * most `2*f0`. There `L = l*R^2 + sqrt(2*l*f0) + ridge`, with `l = lambda_max(mean_i x_i*x_i^T)`.
+ * The nonconvex loss `f(V, W) = mean_i |W*V*x_i - y_i|^2/2 + ridge/2*(|V|^2 +
+ * |W|^2)`, started at V = `inner` and W = `outer`. On the initial sublevel set, the squared norm of the weights is at
+ * most `R^2 = 2*f0/ridge`, and the mean squared residual at most `2*f0`. There `L = l*R^2 + sqrt(2*l*f0) + ridge`, with
+ * `l = lambda_max(mean_i x_i*x_i^T)`.
  * @experimental
  */
 export const linearNetwork = scenario({

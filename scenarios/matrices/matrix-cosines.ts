@@ -3,8 +3,8 @@ import { choice, cosine, list, positive, real, record, ridges, shifted, table } 
 import { dualNorm, largestDual, NORMS, steepestIn } from 'boundlab/internal';
 
 /**
- * `f(X) = sum_i weights_i*(1 - cos(<waves_i, X - target>))`, started at 0, with many local minima and saddles. Its smoothness
- * constant in the chosen `norm` is the weighted sum of the squared dual norms of the waves.
+ * `f(X) = sum_i weights_i*(1 - cos(<waves_i, X - target>))`, started at 0, with many local minima and saddles. Its
+ * smoothness constant in the chosen `norm` is the weighted sum of the squared dual norms of the waves.
  * @experimental
  */
 export const matrixCosines = scenario({

@@ -4,9 +4,9 @@ import { gram, largestDual, linearNetwork, NORMS, type Norm, steepestIn } from '
 import { pow, realEigenvalues } from 'boundlab/math';
 
 /**
- * Linear regression with m outputs: `f(W) = mean_i |(W - solution)*x_i|^2/2`, started at 0. Let `S = mean_i x_i*x_i^T` for the
- * `inputs`. The smoothness constant in the spectral `norm` is the sum of the `min(m, d)` largest eigenvalues of S. For the
- * largest entry, it is m times the largest `<s, S*s>` over sign vectors.
+ * Linear regression with m outputs: `f(W) = mean_i |(W - solution)*x_i|^2/2`, started at 0. Let `S = mean_i x_i*x_i^T`
+ * for the `inputs`. The smoothness constant in the spectral `norm` is the sum of the `min(m, d)` largest eigenvalues of
+ * S. For the largest entry, it is m times the largest `<s, S*s>` over sign vectors.
  * @experimental
  */
 export const matrixRegression = scenario({

@@ -3,8 +3,8 @@ import { choice, real, record, separable, shifted, table } from 'boundlab/functi
 import { largestDual, NORMS, saturating, steepestIn } from 'boundlab/internal';
 
 /**
- * The sum of `t^2/(1 + t^2)` over the entries t of `X - target`, started at 0. It is nonconvex, and its gradient vanishes far
- * from the target. The curvature is at most 2, which gives its smoothness constant in the chosen `norm`.
+ * The sum of `t^2/(1 + t^2)` over the entries t of `X - target`, started at 0. It is nonconvex, and its gradient
+ * vanishes far from the target. The curvature is at most 2, which gives its smoothness constant in the chosen `norm`.
  * @experimental
  */
 export const saturatingDistance = scenario({

@@ -3,8 +3,8 @@ import { mixingMatrix, record } from 'boundlab/functions';
 import { matrixOrder, proportion } from 'boundlab/internal';
 
 /**
- * The complete graph on n `nodes`. Each keeps the weight `self`, and divides the rest equally. The only other eigenvalue is
- * `self - (1 - self)/(n - 1)`, so `self = 1/n` gives the exact average.
+ * The complete graph on n `nodes`. Each keeps the weight `self`, and divides the rest equally. The only other
+ * eigenvalue is `self - (1 - self)/(n - 1)`, so `self = 1/n` gives the exact average.
  * @experimental
  */
 export const complete = network({

@@ -3,8 +3,9 @@ import { choice, integer, mixingMatrix, record } from 'boundlab/functions';
 import { matrixOrder, proportion, withRandomMatchings } from 'boundlab/internal';
 
 /**
- * The network of MATCHA on a ring or a complete `graph` of n `nodes`, each of which keeps the weight `self`. In each iteration,
- * the matchings are active with a mean probability of at most 1/m, and their links have `alpha` times their weights.
+ * The network of MATCHA on a ring or a complete `graph` of n `nodes`, each of which keeps the weight `self`. In each
+ * iteration, the matchings are active with a mean probability of at most 1/m, and their links have `alpha` times their
+ * weights.
  * It declares the contraction `p = 2*alpha*(1 - alpha)*(1 - rho)/m`, where rho is the mixing rate of the graph.
  * @experimental
  */

@@ -3,8 +3,8 @@ import { list, real, record } from 'boundlab/functions';
 import { metropolis, proportion } from 'boundlab/internal';
 
 /**
- * A connected graph with Metropolis weights. Node i + 1 is joined to the node at the fraction `parents[i]` of the range 0 to i.
- * Each of the `chords` adds an edge, whose ends are also given as fractions.
+ * A connected graph with Metropolis weights. Node i + 1 is joined to the node at the fraction `parents[i]` of the range
+ * 0 to i. Each of the `chords` adds an edge, whose ends are also given as fractions.
  * @experimental
  */
 export const randomGraph = network({

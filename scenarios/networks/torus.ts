@@ -3,8 +3,8 @@ import { record } from 'boundlab/functions';
 import { count, metropolis, proportion } from 'boundlab/internal';
 
 /**
- * A grid with Metropolis weights, which are 1/5 on a large grid. Opposite sides are joined if the grid has at least three nodes
- * in that direction.
+ * A grid with Metropolis weights, which are 1/5 on a large grid. Opposite sides are joined if the grid has at least
+ * three nodes in that direction.
  * @experimental
  */
 export const torus = network({

@@ -3,8 +3,8 @@ import { positive, record } from 'boundlab/functions';
 import { dot, varianceBounds } from 'boundlab/internal';
 
 /**
- * Gaussian noise of the variance `sigma2` in the direction of the gradient. There is no noise at a stationary point, so the
- * variance is only an upper bound.
+ * Gaussian noise of the variance `sigma2` in the direction of the gradient. There is no noise at a stationary point, so
+ * the variance is only an upper bound.
  * @experimental
  */
 export const alongGradient = noise({

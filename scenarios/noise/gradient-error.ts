@@ -5,8 +5,8 @@ import { choice, real, record } from 'boundlab/functions';
 import { dot, ERRORS, errorDirection } from 'boundlab/internal';
 
 /**
- * An inexact gradient d with `|d - ∇f(x)| <= eps*|∇f(x)|`. `kind` selects an adversarial error, which attains the bound, or a
- * random one. It is not unbiased.
+ * An inexact gradient d with `|d - ∇f(x)| <= eps*|∇f(x)|`. `kind` selects an adversarial error, which attains the
+ * bound, or a random one. It is not unbiased.
  * @experimental
  */
 export const relativeError = noise({
@@ -26,8 +26,8 @@ export const relativeError = noise({
 });
 
 /**
- * An inexact gradient d with `|d - ∇f(x)| <= delta`. `kind` selects an adversarial error, which attains the bound, or a random
- * one.
+ * An inexact gradient d with `|d - ∇f(x)| <= delta`. `kind` selects an adversarial error, which attains the bound, or a
+ * random one.
  * @experimental
  */
 export const absoluteError = noise({

@@ -46,8 +46,8 @@ export const growingVariance = noise({
 });
 
 /**
- * Sign noise whose second moment grows with the gap alone. E|g|² = A·(f(x) - f*) + C. The variance is not negative for A >= 2L,
- * because |∇f(x)|² <= 2L·(f(x) - f*).
+ * Sign noise whose second moment grows with the gap alone. E|g|² = A·(f(x) - f*) + C. The variance is not negative for
+ * A >= 2L, because |∇f(x)|² <= 2L·(f(x) - f*).
  * @experimental
  */
 export const weakGrowth = noise({

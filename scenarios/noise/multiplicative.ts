@@ -2,7 +2,10 @@ import { noise } from 'boundlab';
 import { real, record } from 'boundlab/functions';
 import { roundedUp } from 'boundlab/internal';
 
-/** The stochastic gradient `(1 ± size)*∇f(x)` with a random sign. It satisfies strong growth with `rho = 1 + size^2`. @experimental */
+/**
+ * The stochastic gradient `(1 ± size)*∇f(x)` with a random sign. It satisfies strong growth with `rho = 1 + size^2`.
+ * @experimental
+ */
 export const multiplicative = noise({
   title: 'Noise proportional to the gradient',
   satisfies: ['unbiased', 'strong-growth(rho)'],

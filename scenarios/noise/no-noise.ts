@@ -3,7 +3,9 @@ import { integer, record } from 'boundlab/functions';
 import { normBounds, roundedUp, varianceBounds } from 'boundlab/internal';
 import { coordinateBound } from './coordinate-bound.js';
 
-/** The exact gradient, as the limiting case of every stochastic setting. `sigma2` is the declared bound on its variance. */
+/**
+ * The exact gradient, as the limiting case of every stochastic setting. `sigma2` is the declared bound on its variance.
+ */
 export const noNoise = noise({
   title: 'No noise',
   // This marks the trivial noise, which is combined with every objective.

@@ -42,8 +42,8 @@ export const boundedSampling = noise({
 });
 
 /**
- * Uniform sampling of one component with bounded variance. The variance of a sampled gradient is the dissimilarity of the
- * components.
+ * Uniform sampling of one component with bounded variance. The variance of a sampled gradient is the dissimilarity of
+ * the components.
  * @experimental
  */
 export const boundedVarianceSampling = noise({
@@ -58,8 +58,8 @@ export const boundedVarianceSampling = noise({
 });
 
 /**
- * Uniform sampling of one of several quadratics with a common Hessian. Quadratics of bounded dissimilarity have a common
- * Hessian, so the noise is the same at every point.
+ * Uniform sampling of one of several quadratics with a common Hessian. Quadratics of bounded dissimilarity have a
+ * common Hessian, so the noise is the same at every point.
  * @experimental
  */
 export const additiveSampling = noise({
@@ -80,8 +80,8 @@ export const additiveSampling = noise({
 });
 
 /**
- * Uniform sampling of one component under interpolation. Under interpolation, E|g|² <= 2L·(f(x) - f*) <= (L/mu)·|∇f(x)|², where
- * L is the constant of the components.
+ * Uniform sampling of one component under interpolation. Under interpolation, E|g|² <= 2L·(f(x) - f*) <=
+ * (L/mu)·|∇f(x)|², where L is the constant of the components.
  * @experimental
  */
 export const strongGrowthSampling = noise({

@@ -3,8 +3,8 @@ import { list, positive, real, record, ridges, safelyAbove, separable, square, s
 import { doubleWell } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i (x_i^2 - 1)^2/4 + coupling/2*sum_i (x_i - x_{i+1})^2`, with the minimum 0 at ±(1, ..., 1) and saddles between.
- * On the initial sublevel set, `x_i^2 <= 1 + 2*sqrt(f0)`, so `L = 2 + 6*sqrt(f0) + 4*coupling`.
+ * `f(x) = sum_i (x_i^2 - 1)^2/4 + coupling/2*sum_i (x_i - x_{i+1})^2`, with the minimum 0 at ±(1, ..., 1) and saddles
+ * between. On the initial sublevel set, `x_i^2 <= 1 + 2*sqrt(f0)`, so `L = 2 + 6*sqrt(f0) + 4*coupling`.
  * @experimental
  */
 export const coupledDoubleWell = scenario({

@@ -11,8 +11,8 @@ const curvature = (A: Field, x: Scalar): Scalar => {
 const STEEPEST_CURVATURE = 1.3802;
 
 /**
- * `f(x) = 1 - exp(-x^2/2)`, with the minimum 0 at 0, L = 1 and `G = exp(-1/2)`. It is flat far away. It increases with |x|, so
- * its sublevel sets are intervals.
+ * `f(x) = 1 - exp(-x^2/2)`, with the minimum 0 at 0, L = 1 and `G = exp(-1/2)`. It is flat far away. It increases with
+ * |x|, so its sublevel sets are intervals.
  * @experimental
  */
 export const gaussianDip = scenario({

@@ -13,8 +13,8 @@ const hilltop: Link = {
 };
 
 /**
- * `f_i(w) = -sqrt(1 + w^2) + linearTerms_i*w`. The components are smooth, Lipschitz and nonconvex, and two runs near the maximum
- * separate.
+ * `f_i(w) = -sqrt(1 + w^2) + linearTerms_i*w`. The components are smooth, Lipschitz and nonconvex, and two runs near
+ * the maximum separate.
  * @experimental
  */
 export const hilltops = scenario({

@@ -3,8 +3,8 @@ import { real, record, safelyAbove, table } from 'boundlab/functions';
 import { factorization, plainKernels } from 'boundlab/internal';
 
 /**
- * The nonconvex function `f(U) = |U*U^T - V*V^T|_F^2/4` with V = `factor`, and the minimum 0 at every rotation of V. On the
- * initial sublevel set, `|U|^2 <= |V*V^T| + 2*sqrt(f0)`, so `L = 2*|V|_F^2 + 6*sqrt(f0)` bounds the Hessian.
+ * The nonconvex function `f(U) = |U*U^T - V*V^T|_F^2/4` with V = `factor`, and the minimum 0 at every rotation of V. On
+ * the initial sublevel set, `|U|^2 <= |V*V^T| + 2*sqrt(f0)`, so `L = 2*|V|_F^2 + 6*sqrt(f0)` bounds the Hessian.
  * @experimental
  */
 export const matrixFactorization = scenario({

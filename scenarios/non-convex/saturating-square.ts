@@ -3,8 +3,8 @@ import { positive, real, record, safelyBelow, separable } from 'boundlab/functio
 import { saturating } from 'boundlab/internal';
 
 /**
- * The robust loss `f(x) = weight*x^2/(1 + x^2)`, with the minimum 0 at 0 and `L = 2*weight`. It is nonconvex and flat far away,
- * and satisfies `x*f'(x) = 2/(1 + x^2)*f(x)`.
+ * The robust loss `f(x) = weight*x^2/(1 + x^2)`, with the minimum 0 at 0 and `L = 2*weight`. It is nonconvex and flat
+ * far away, and satisfies `x*f'(x) = 2/(1 + x^2)*f(x)`.
  * @experimental
  */
 export const saturatingSquare = scenario({

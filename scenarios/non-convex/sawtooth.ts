@@ -3,9 +3,9 @@ import { positive, real, record } from 'boundlab/functions';
 import { count, sawtooth as piece } from 'boundlab/internal';
 
 /**
- * The worst smooth nonconvex function for gradient descent with the step size h/L. Its derivative is `L*u` at the ends of
- * `teeth` intervals of length `h*u`, and dips at the rate L between them. The minimum is 0 at -u. From the end of a tooth, every
- * step meets the gradient `L*u`.
+ * The worst smooth nonconvex function for gradient descent with the step size h/L. Its derivative is `L*u` at the ends
+ * of `teeth` intervals of length `h*u`, and dips at the rate L between them. The minimum is 0 at -u. From the end of a
+ * tooth, every step meets the gradient `L*u`.
  *
  * @experimental
  * @see Abbaszadehpeivasti, de Klerk and Zamani (2022), arXiv:2104.05468.

@@ -15,8 +15,8 @@ import {
 import { lengthOf } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i w_i*(1 - cos(<a_i, x - center>))` for the `weights` w and the `rows` a. It has many local minima, and the
- * minimum 0 at the center. `L = lambda_max(sum_i w_i*a_i*a_i^T)` and `G = sum_i w_i*|a_i|`.
+ * `f(x) = sum_i w_i*(1 - cos(<a_i, x - center>))` for the `weights` w and the `rows` a. It has many local minima, and
+ * the minimum 0 at the center. `L = lambda_max(sum_i w_i*a_i*a_i^T)` and `G = sum_i w_i*|a_i|`.
  * @experimental
  */
 export const sumOfCosines = scenario({

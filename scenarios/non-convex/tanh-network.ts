@@ -6,11 +6,12 @@
  *
  * One unit is φ(v, s) = a t, where a = tanh(v) and t = tanh(s).
  * - Its gradient ((1 - a²) t, a (1 - t²)) has a squared norm of at most (1 - a²) t² + a² (1 - t²) <= 1.
- * - The first row of its Hessian has the absolute sum (1 - a²)(2 |a t| + 1 - t²) <= (1 - a²)(1 + a²) <= 1, and so has the
- *   second by symmetry. By Gershgorin's theorem, the Hessian has a norm of at most 1.
+ * - The first row of its Hessian has the absolute sum (1 - a²)(2 |a t| + 1 - t²) <= (1 - a²)(1 + a²) <= 1, and so has
+ *   the second by symmetry. By Gershgorin's theorem, the Hessian has a norm of at most 1.
  *
- * The map (v, w) -> (v, <w, z>) has the norm 1, and the units share no weights. So |∇u| <= c, each entry of ∇u is at most
- * c/√m, and the block diagonal ∇²u has a norm of at most c/√m. With |l'| <= 1 and l'' <= 1/4, the loss of every row has
+ * The map (v, w) -> (v, <w, z>) has the norm 1, and the units share no weights. So |∇u| <= c, each entry of ∇u is at
+ * most c/√m, and the block diagonal ∇²u has a norm of at most c/√m. With |l'| <= 1 and l'' <= 1/4, the loss of every
+ * row has
  *
  *     |∇f_i| <= c,    |∇f_i|_inf <= c/√m,    |∇²f_i| = |l'' ∇u ∇u' + l' ∇²u| <= c²/4 + c/√m.
  *
@@ -34,7 +35,10 @@ import { countWork, dot, roundedUp } from 'boundlab/internal';
 
 type Rows = readonly (readonly number[])[];
 
-/** A classifier with bounded output weights `tanh(v_h)` and the logistic loss. Each row is scaled to the length 1. @experimental */
+/**
+ * A classifier with bounded output weights `tanh(v_h)` and the logistic loss. Each row is scaled to the length 1.
+ * @experimental
+ */
 export const tanhNetwork = scenario({
   title: 'Tanh network with bounded output weights',
   formula:

@@ -6,9 +6,10 @@ import { twoLayerNetwork as piece, plainKernels } from 'boundlab/internal';
 const TANH_CURVATURE = 0.7699;
 
 /**
- * `f(a, W) = mean_i (sum_h a_h*tanh(<w_h, x_i>) - y_i)^2/2 + ridge/2*|(a, W)|^2`, started at a = `outer` and W = `inner`. On the
- * initial sublevel set, the squared norm of the weights is at most `R^2 = 2*f0/ridge`, and the mean squared residual at most
- * `2*f0`. A residual's gradient has at most the norm `R*|x_i|`, and its Hessian `c_i = |x_i| + 0.77*R*|x_i|^2`. So
+ * `f(a, W) = mean_i (sum_h a_h*tanh(<w_h, x_i>) - y_i)^2/2 + ridge/2*|(a,
+ * W)|^2`, started at a = `outer` and W = `inner`. On the initial sublevel set, the squared norm of the weights is at
+ * most `R^2 = 2*f0/ridge`, and the mean squared residual at most `2*f0`. A residual's gradient has at most the norm
+ * `R*|x_i|`, and its Hessian `c_i = |x_i| + 0.77*R*|x_i|^2`. So
  * `L = R^2*mean_i |x_i|^2 + sqrt(2*f0*mean_i c_i^2) + ridge`.
  * @experimental
  */

@@ -3,8 +3,8 @@ import { boxSet, positive, real, record, separable } from 'boundlab/functions';
 import { waves } from 'boundlab/internal';
 
 /**
- * `f(x) = weight*(x^2 + 12*sin(x)^2)`, with the minimum 0 at 0 and `L = 26*weight`. It grows quadratically, but has spurious
- * local minima.
+ * `f(x) = weight*(x^2 + 12*sin(x)^2)`, with the minimum 0 at 0 and `L = 26*weight`. It grows quadratically, but has
+ * spurious local minima.
  * @experimental
  */
 export const wavyBowl = scenario({

@@ -3,8 +3,8 @@ import { boxSet, integer, list, positive, real, record, table } from 'boundlab/f
 import { linearLosses } from 'boundlab/internal';
 
 /**
- * The online losses `l_t(x) = <slopes_t, x>` on the box `[-radius, radius]^d`, repeated cyclically. The best fixed decision is
- * the vertex opposite to their sum. `start` is in units of the radius.
+ * The online losses `l_t(x) = <slopes_t, x>` on the box `[-radius, radius]^d`, repeated cyclically. The best fixed
+ * decision is the vertex opposite to their sum. `start` is in units of the radius.
  * @experimental
  */
 export const linearOnBox = scenario({

@@ -6,7 +6,10 @@ import { linearLosses } from 'boundlab/internal';
 
 const SIZES = { period: [1, 6], d: [2, 6] } as const;
 
-/** Linear losses on the simplex, the list repeated for ever, from the uniform distribution; the best decision is a corner. */
+/**
+ * Linear losses on the simplex, the list repeated for ever, from the uniform distribution; the best decision is a
+ * corner.
+ */
 function onSimplex(slopes: readonly (readonly number[])[]): ScenarioProblem {
   const dim = slopes[0].length;
   const up = 1 + 2 * Number.EPSILON;

@@ -3,9 +3,9 @@ import { boxSet, choice, positive, record } from 'boundlab/functions';
 import { linearLosses } from 'boundlab/internal';
 
 /**
- * The counterexample to Adam: the losses `slope*C*x`, `-slope*x`, `-slope*x` repeat on `[-radius, radius]`, from the right end.
- * The left end is best for C > 2, but a method that forgets the large gradient moves right. The slope is a power of two, so its
- * product with C is exact.
+ * The counterexample to Adam: the losses `slope*C*x`, `-slope*x`, `-slope*x` repeat on `[-radius, radius]`, from the
+ * right end. The left end is best for C > 2, but a method that forgets the large gradient moves right. The slope is a
+ * power of two, so its product with C is exact.
  *
  * @experimental
  * @see Reddi, Kale and Kumar (2018), arXiv:1904.09237.

@@ -25,7 +25,9 @@ const segmentGenerators = Object.entries(SEGMENT_FIELDS).map(([name, [low, high]
   factor(pow(RANDOM_RANGE, low), pow(RANDOM_RANGE, high)),
 ]);
 
-/** The linear terms have at most the norm `scale`, and repeat after `rounds` rounds. A vertex has the norm `distance`. */
+/**
+ * The linear terms have at most the norm `scale`, and repeat after `rounds` rounds. A vertex has the norm `distance`.
+ */
 const FIELDS: Record<string, InstanceGenerator<number>> = {
   rounds: count(1, 60, 2 ** 22),
   scale: factor(0.1, 10),

@@ -3,7 +3,9 @@
 import { scenario } from 'boundlab';
 import { boxSet, type Losses, list, positive, real, record } from 'boundlab/functions';
 
-/** l_t(x) = mu/2 (x - target_t)^2, the targets repeated for ever; the best decision in hindsight is their mean so far. */
+/**
+ * l_t(x) = mu/2 (x - target_t)^2, the targets repeated for ever; the best decision in hindsight is their mean so far.
+ */
 function squaredLosses(mu: number, targets: readonly number[]): Losses {
   const target = (t: number): number => targets[t % targets.length];
   return {
@@ -28,7 +30,10 @@ function squaredLosses(mu: number, targets: readonly number[]): Losses {
   };
 }
 
-/** Online squared losses with the curvature mu on `[-radius, radius]`. The `targets` and `start` are in units of the radius. @experimental */
+/**
+ * Online squared losses with the curvature mu on `[-radius, radius]`. The `targets` and `start` are in units of the
+ * radius. @experimental
+ */
 export const squaredOnInterval = scenario({
   title: 'Squared losses on an interval',
   formula: 'the i-th loss is mu/2*(x - radius*targets_i)^2 for |x| <= radius; the targets repeat',

@@ -6,8 +6,8 @@ import { dimension, spread, weightsOf } from '../large/sizes.js';
 import { linearOnBox } from './linear-on-box.js';
 
 /**
- * Linear losses on `[-1, 1]^d`, from the corner (1, ..., 1). The slope of coordinate i is `1.125/i` and `-0.875/i` in turn,
- * so no single step size suits all coordinates.
+ * Linear losses on `[-1, 1]^d`, from the corner (1, ..., 1). The slope of coordinate i is `1.125/i` and `-0.875/i` in
+ * turn, so no single step size suits all coordinates.
  * @experimental
  */
 export const unevenSlopes = scenario({

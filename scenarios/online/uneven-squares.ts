@@ -26,7 +26,9 @@ function weightedSquares(weights: readonly number[]): Losses {
   };
 }
 
-/** Squared losses on `[-1, 1]^d` with curvatures from 1 down to mu = 1/kappa, from the corner (1, ..., 1). @experimental */
+/**
+ * Squared losses on `[-1, 1]^d` with curvatures from 1 down to mu = 1/kappa, from the corner (1, ..., 1). @experimental
+ */
 export const unevenSquares = scenario({
   title: 'Squared losses with uneven scales',
   formula:

@@ -32,8 +32,9 @@ function aboutOrigin(
 }
 
 /**
- * A linear operator that multiplies each of the `planes` by a complex number z with a positive real part, as in a bilinearly
- * coupled saddle problem. It has `mu = min Re(z)`, `L = max |z|`, and the cocoercivity constant `min Re(z)/|z|^2`.
+ * A linear operator that multiplies each of the `planes` by a complex number z with a positive real part, as in a
+ * bilinearly coupled saddle problem. It has `mu = min Re(z)`, `L = max |z|`, and the cocoercivity constant
+ * `min Re(z)/|z|^2`.
  * @experimental
  */
 export const stronglyMonotoneField = scenario({
@@ -68,8 +69,8 @@ export const rotationField = scenario({
 });
 
 /**
- * Two operators A (`first`) and B (`second`) that multiply each plane by a complex number, about a common zero `center`. It
- * certifies the strong monotonicity of A and the cocoercivity of B.
+ * Two operators A (`first`) and B (`second`) that multiply each plane by a complex number, about a common zero
+ * `center`. It certifies the strong monotonicity of A and the cocoercivity of B.
  * @experimental
  */
 export const normalPair = scenario({
@@ -98,8 +99,8 @@ export const normalPair = scenario({
 });
 
 /**
- * An operator A like {@link stronglyMonotoneField}, and an operator B like {@link rotationField}, with the same zero. It
- * certifies the strong monotonicity of A and the Lipschitz constant of B.
+ * An operator A like {@link stronglyMonotoneField}, and an operator B like {@link rotationField}, with the same zero.
+ * It certifies the strong monotonicity of A and the Lipschitz constant of B.
  * @experimental
  */
 export const gamePair = scenario({
@@ -170,7 +171,10 @@ export const bilinearGame = scenario({
   },
 });
 
-/** {@link bilinearGame} with one operator for each player: `A = (coupling*v, 0)` and `B = (0, -coupling*u)`. @experimental */
+/**
+ * {@link bilinearGame} with one operator for each player: `A = (coupling*v, 0)` and `B = (0, -coupling*u)`.
+ * @experimental
+ */
 export const bilinearPlayers = scenario({
   title: 'Bilinear game, one operator for each player',
   formula: 'A(u, v) = (coupling*v, 0), B(u, v) = (0, -coupling*u) for each pair (u, v) = (x_{2j-1}, x_{2j})',

@@ -3,9 +3,9 @@ import { positive, real, record, safelyBelow } from 'boundlab/functions';
 import { plainKernels, separableFlow, threeSlopes, threeSlopesFlow } from 'boundlab/internal';
 
 /**
- * A nonconvex PL function of one variable with a known gradient flow. Its second derivative is `-q*L` between s and 2s, and L
- * elsewhere, for q = `concavity` and s = `kink`. The PL ratio is smallest at 2s, where `f' = (1 - q)*L*s` and `f = (3 - q)*L*s^2/2`.
- * It satisfies a KL inequality for any `theta` >= 1/2. `start` is in units of s.
+ * A nonconvex PL function of one variable with a known gradient flow. Its second derivative is `-q*L` between s and 2s,
+ * and L elsewhere, for q = `concavity` and s = `kink`. The PL ratio is smallest at 2s, where `f' = (1 - q)*L*s` and
+ * `f = (3 - q)*L*s^2/2`. It satisfies a KL inequality for any `theta` >= 1/2. `start` is in units of s.
  * @experimental
  */
 export const dentedParabola = scenario({

@@ -3,8 +3,8 @@ import { list, positive, real, record, safelyBelow, separable } from 'boundlab/f
 import { plateauLink } from 'boundlab/internal';
 
 /**
- * `f(x) = weight*sum_i phi(x_i)`, where phi is as flat as the PL constant mu allows outside its quadratic center. Rates that
- * need convexity fail on it. `start` is in units of the `width` of that center, and the flat part begins before 2.
+ * `f(x) = weight*sum_i phi(x_i)`, where phi is as flat as the PL constant mu allows outside its quadratic center. Rates
+ * that need convexity fail on it. `start` is in units of the `width` of that center, and the flat part begins before 2.
  * @experimental
  */
 export const plateau = scenario({

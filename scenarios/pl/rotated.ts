@@ -79,8 +79,8 @@ function reflected(
 }
 
 /**
- * Rotated sum of Huber functions plus ridge: `f(x) = sum_i weights_i*(mu*y_i^2/2 + huber(y_i, kink))`, y = x reflected along
- * normal.
+ * Rotated sum of Huber functions plus ridge: `f(x) = sum_i weights_i*(mu*y_i^2/2 + huber(y_i, kink))`, y = x reflected
+ * along normal.
  * @experimental
  */
 export const rotatedHuber = scenario({
@@ -95,7 +95,10 @@ export const rotatedHuber = scenario({
     }),
 });
 
-/** Rotated sum of non-convex PL functions: `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2)`, y = x reflected along normal. @experimental */
+/**
+ * Rotated sum of non-convex PL functions: `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2)`, y = x reflected along
+ * normal. @experimental
+ */
 export const rotatedWaves = scenario({
   title: 'Rotated sum of non-convex PL functions',
   formula: `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2), ${REFLECTION}`,

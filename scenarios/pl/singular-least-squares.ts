@@ -18,8 +18,9 @@ const smallestEigenvalueOf = (rows: readonly number[][]): number =>
   safelyBelow(smallestCurvature(transposed(rows)) / rows.length);
 
 /**
- * Underdetermined least squares `f(x) = |A*(x - center)|^2/(2*n)` with n `rows`. It is convex but not strongly convex, and PL
- * with the smallest eigenvalue of `A*A^T/n`. Distances are measured to the center, which is one of many minimizers.
+ * Underdetermined least squares `f(x) = |A*(x - center)|^2/(2*n)` with n `rows`. It is convex but not strongly convex,
+ * and PL with the smallest eigenvalue of `A*A^T/n`. Distances are measured to the center, which is one of many
+ * minimizers.
  * @experimental
  */
 export const singularLeastSquares = scenario({

@@ -10,8 +10,9 @@ export const SPIRAL_L = 35.71;
 export const SPIRAL_MU = 0.0158;
 
 /**
- * A PL function in the plane whose valley winds around the minimizer 0. Gradient descent can increase the distance to the
- * minimizer, and the initial point is chosen so that it does. `phase` is its angle from the crest at 0 toward the valley at pi.
+ * A PL function in the plane whose valley winds around the minimizer 0. Gradient descent can increase the distance to
+ * the minimizer, and the initial point is chosen so that it does. `phase` is its angle from the crest at 0 toward the
+ * valley at pi.
  * @experimental
  */
 export const spiralValley = scenario({

@@ -8,8 +8,8 @@ import { planted, waves } from 'boundlab/internal';
 const SINC_DEPTH = 0.2173;
 
 /**
- * Component i is `weight*p(x_i)` with `p(t) = t^2 + height*sin(t)^2`, which is not convex if `height > 1`. We derived its
- * PL constant from `|p'(t)| >= 2*(1 - SINC_DEPTH*height)*|t|` and `p(t) <= (1 + height)*t^2`.
+ * Component i is `weight*p(x_i)` with `p(t) = t^2 + height*sin(t)^2`, which is not convex if `height > 1`. We derived
+ * its PL constant from `|p'(t)| >= 2*(1 - SINC_DEPTH*height)*|t|` and `p(t) <= (1 + height)*t^2`.
  * @experimental
  */
 export const wavyComponents = scenario({

@@ -3,8 +3,8 @@ import { positive, real, record, safelyBelow, separable } from 'boundlab/functio
 import { wavySquare as link } from 'boundlab/internal';
 
 /**
- * A PL constant of t^2 + 3 sin^2 t: the least of f'^2 / (2 f) is 0.17549... Certified in test/scenarios/pl.slow.ts, by a
- * grid with a Lipschitz constant for |t| <= 5 and (2|t| - 3)^2 >= 2 mu (t^2 + 3) beyond.
+ * A PL constant of t^2 + 3 sin^2 t: the least of f'^2 / (2 f) is 0.17549... Certified in test/scenarios/pl.slow.ts, by
+ * a grid with a Lipschitz constant for |t| <= 5 and (2|t| - 3)^2 >= 2 mu (t^2 + 3) beyond.
  */
 export const WAVY_MU = 0.175;
 

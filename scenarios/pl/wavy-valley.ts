@@ -5,8 +5,9 @@ import { REFLECTION } from '../formulas.js';
 import { WAVY_MU } from './wavy-square.js';
 
 /**
- * `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2)`, where y is x reflected along `normal`. It is nonconvex, not separable, and PL
- * with a constant proportional to the smallest weight. The minimum is 0 at 0, and L is 8 times the largest weight.
+ * `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2)`, where y is x reflected along `normal`. It is nonconvex, not
+ * separable, and PL with a constant proportional to the smallest weight. The minimum is 0 at 0, and L is 8 times the
+ * largest weight.
  * @experimental
  */
 export const wavyValley = scenario({

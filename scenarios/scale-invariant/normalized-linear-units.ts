@@ -56,7 +56,10 @@ export const normalizedLinearUnits = scenario({
   },
 });
 
-/** {@link normalizedLinearUnits} with 0.1 added to the variance, as implementations add a constant. It is not scale invariant. @experimental */
+/**
+ * {@link normalizedLinearUnits} with 0.1 added to the variance, as implementations add a constant. It is not scale
+ * invariant. @experimental
+ */
 export const guardedLinearUnits = scenario({
   title: 'Normalized linear units, with 0.1 added to the variance',
   formula: 'f_i(x) = -<slopes_i, x>/sqrt(0.1 + sum_j variances_j*x_j^2)',

@@ -3,8 +3,8 @@ import { filter, generic, list, positive, real, record } from 'boundlab/function
 import { dot } from 'boundlab/internal';
 
 /**
- * The barrier `f(x) = -scale*log(1 - |x|^2)` of the unit ball, with the minimum 0 at 0. It is self-concordant with the constant
- * `scale`, and its dense Hessian is inverted in closed form.
+ * The barrier `f(x) = -scale*log(1 - |x|^2)` of the unit ball, with the minimum 0 at 0. It is self-concordant with the
+ * constant `scale`, and its dense Hessian is inverted in closed form.
  * @experimental
  */
 export const ballBarrier = scenario({

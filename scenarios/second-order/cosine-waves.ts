@@ -3,8 +3,8 @@ import { cosine, list, positive, real, record, separable } from 'boundlab/functi
 import { regularizedStep, smallest } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i weights_i*(1 - cos(x_i))`, which has maxima, saddles and the minimum 0 at 0. Its Hessian is Lipschitz with the
- * largest weight.
+ * `f(x) = sum_i weights_i*(1 - cos(x_i))`, which has maxima, saddles and the minimum 0 at 0. Its Hessian is Lipschitz
+ * with the largest weight.
  * @experimental
  */
 export const cosineWaves = scenario({

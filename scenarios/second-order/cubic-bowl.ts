@@ -4,8 +4,8 @@ import { cubicSum, cubicSumNewton, cubicSumStep, smallest } from 'boundlab/inter
 import { pow } from 'boundlab/math';
 
 /**
- * `f(x) = sum_i (curvatures_i/2*x_i^2 + M/6*|x_i|^3)`. It is strongly convex with an M-Lipschitz Hessian, but not smooth.
- * Newton's method attains the error `M/(2*mu)*r^2` on it as the distance r tends to 0.
+ * `f(x) = sum_i (curvatures_i/2*x_i^2 + M/6*|x_i|^3)`. It is strongly convex with an M-Lipschitz Hessian, but not
+ * smooth. Newton's method attains the error `M/(2*mu)*r^2` on it as the distance r tends to 0.
  * @experimental
  */
 export const cubicBowl = scenario({

@@ -16,8 +16,9 @@ import {
 import { cubicSum, meanSquare } from 'boundlab/internal';
 
 /**
- * `f_i(x) = sum_j (curvatures_ij/2*x_j^2 + M_i/6*|x_j|^3) + <t_i, x>`. The t_i are the cyclic differences of the integer
- * `linearTerms`, so the minimizer 0 of the mean need not minimize any component.
+ * `f_i(x) = sum_j (curvatures_ij/2*x_j^2 + M_i/6*|x_j|^3) + <t_i,
+ * x>`. The t_i are the cyclic differences of the integer `linearTerms`, so the minimizer 0 of the mean need not
+ * minimize any component.
  * @experimental
  */
 export const cubicComponents = scenario({

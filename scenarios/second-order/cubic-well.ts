@@ -3,8 +3,8 @@ import { list, positive, real, record } from 'boundlab/functions';
 import { cubicSum, cubicSumNewton } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i (curvatures_i/2*x_i^2 - M/6*|x_i|^3)`, for which 0 is only a local minimizer. In one dimension, a Newton step
- * from the distance r attains `M*r^2/(2*(mu - M*r))`, and the method cycles from `r = 2*mu/(3*M)`.
+ * `f(x) = sum_i (curvatures_i/2*x_i^2 - M/6*|x_i|^3)`, for which 0 is only a local minimizer. In one dimension, a
+ * Newton step from the distance r attains `M*r^2/(2*(mu - M*r))`, and the method cycles from `r = 2*mu/(3*M)`.
  * @experimental
  */
 export const cubicWell = scenario({

@@ -2,8 +2,8 @@ import { scenario } from 'boundlab';
 import { generic, positive, real, record } from 'boundlab/functions';
 
 /**
- * `f(x) = mu/2*x^2 + |x|^(2 + p)/((1 + p)*(2 + p))` for 0 < p < 1. Its second derivative `mu + |x|^p` is Hölder continuous, but
- * not Lipschitz at the minimizer 0.
+ * `f(x) = mu/2*x^2 + |x|^(2 + p)/((1 + p)*(2 + p))` for 0 < p < 1. Its second derivative `mu + |x|^p` is Hölder
+ * continuous, but not Lipschitz at the minimizer 0.
  * @experimental
  */
 export const holderHessian = scenario({

@@ -2,8 +2,8 @@ import { scenario } from 'boundlab';
 import { generic, list, positive, record } from 'boundlab/functions';
 
 /**
- * `f(x) = scale*sum_i weights_i*(x_i - 1 - log(x_i))` for x > 0 and weights of at least 1. It is self-concordant with the
- * constant `scale`, and has the minimum 0 at (1, ..., 1).
+ * `f(x) = scale*sum_i weights_i*(x_i - 1 - log(x_i))` for x > 0 and weights of at least 1. It is self-concordant with
+ * the constant `scale`, and has the minimum 0 at (1, ..., 1).
  * @experimental
  */
 export const logBarrier = scenario({
@@ -36,7 +36,10 @@ export const logBarrier = scenario({
   },
 });
 
-/** {@link logBarrier} from a point next to the boundary, where the damped phase of Newton's method is long. @experimental */
+/**
+ * {@link logBarrier} from a point next to the boundary, where the damped phase of Newton's method is long.
+ * @experimental
+ */
 export const nearBarrier = scenario({
   title: 'Logarithmic barrier, next to the boundary',
   formula: logBarrier.formula,

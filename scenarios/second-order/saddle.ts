@@ -2,8 +2,8 @@ import { scenario } from 'boundlab';
 import { diagonalQuadratic, list, real, record } from 'boundlab/functions';
 
 /**
- * `f(x) = sum_i spectrum_i/2*x_i^2` with eigenvalues of either sign. It need not have a minimizer, so errors are measured from
- * the stationary point 0.
+ * `f(x) = sum_i spectrum_i/2*x_i^2` with eigenvalues of either sign. It need not have a minimizer, so errors are
+ * measured from the stationary point 0.
  * @experimental
  */
 export const saddle = scenario({

@@ -26,8 +26,8 @@ function radius(spectrum: readonly number[], normal: readonly number[], start: r
 }
 
 /**
- * `f(x) = sum_i spectrum_i/2*y_i^2`, where y is x reflected along `normal`. Its coordinate smoothness constants can be smaller
- * than L, which coordinate descent exploits.
+ * `f(x) = sum_i spectrum_i/2*y_i^2`, where y is x reflected along `normal`. Its coordinate smoothness constants can be
+ * smaller than L, which coordinate descent exploits.
  * @experimental
  */
 export const coordinateQuadratic = scenario({

@@ -2,8 +2,8 @@ import { scenario } from 'boundlab';
 import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functions';
 
 /**
- * A diagonal quadratic with the simple largest eigenvalue h, and other eigenvalues that are well below h. `topError` is the nonzero
- * initial error along the top eigenvector, and `otherErrors` has the other errors.
+ * A diagonal quadratic with the simple largest eigenvalue h, and other eigenvalues that are well below h. `topError` is
+ * the nonzero initial error along the top eigenvector, and `otherErrors` has the other errors.
  * @experimental
  */
 export const dominatedQuadratic = scenario({

@@ -54,7 +54,9 @@ export const tiltedHalfParabolas = scenario({
   build: (instance) => withTilts(halfParabolas.build(instance), instance),
 });
 
-/** {@link halfParabolas} as the mean of n components that differ in their curvatures and by linear terms. @experimental */
+/**
+ * {@link halfParabolas} as the mean of n components that differ in their curvatures and by linear terms. @experimental
+ */
 export const weightedHalfParabolas = scenario({
   title: 'Parabolas with unequal halves, with weighted components',
   formula: `${WEIGHTED}; ${FORMULA}`,

@@ -4,8 +4,8 @@ import { count } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 /**
- * A diagonal quadratic in d dimensions whose eigenvalues form a geometric progression from L/kappa to L, for kappa up to a
- * million. Every initial coordinate is `start`.
+ * A diagonal quadratic in d dimensions whose eigenvalues form a geometric progression from L/kappa to L, for kappa up
+ * to a million. Every initial coordinate is `start`.
  * @experimental
  */
 export const illConditionedQuadratic = scenario({

@@ -3,8 +3,9 @@ import { positive, real, record } from 'boundlab/functions';
 import { threeSlopes } from 'boundlab/internal';
 
 /**
- * The function with the derivative `25*mu*x` up to s, `mu*(x + 24*s)` up to 2s, and `25*mu*x - 24*mu*s` beyond, for s = `kink`.
- * The heavy-ball method that is tuned for quadratics converges to a 3-cycle from `start` in [3.07, 3.46], in units of s.
+ * The function with the derivative `25*mu*x` up to s, `mu*(x + 24*s)` up to 2s, and `25*mu*x - 24*mu*s` beyond, for s =
+ * `kink`. The heavy-ball method that is tuned for quadratics converges to a 3-cycle from `start` in [3.07, 3.46], in
+ * units of s.
  *
  * @experimental
  * @see Lessard, Recht and Packard (2016), arXiv:1408.3595.

@@ -3,8 +3,8 @@ import { list, positive, real, record, separable, sumObjective } from 'boundlab/
 import { halfSquare } from 'boundlab/internal';
 
 /**
- * A separable function with the second derivative `curvature` for positive coordinates, and `low` times that for negative ones.
- * Noise biases the mean of SGD toward the flat side.
+ * A separable function with the second derivative `curvature` for positive coordinates, and `low` times that for
+ * negative ones. Noise biases the mean of SGD toward the flat side.
  * @experimental
  */
 export const lopsidedSquare = scenario({

@@ -5,8 +5,8 @@ import { pow } from 'boundlab/math';
 
 /**
  * Nesterov's worst strongly convex function, truncated to d dimensions: `f(x) = <y, ((L - mu)/4*T + mu*I)*y>/2` with
- * `y_i = x_i - q^i`, `L = kappa*mu` and `q = (sqrt(kappa) - 1)/(sqrt(kappa) + 1)`. T is tridiagonal with (-1, 2, -1), except for
- * `T_dd = 2 - q`. The initial point is 0.
+ * `y_i = x_i - q^i`, `L = kappa*mu` and `q = (sqrt(kappa) - 1)/(sqrt(kappa) + 1)`. T is tridiagonal with (-1, 2, -1),
+ * except for `T_dd = 2 - q`. The initial point is 0.
  *
  * @experimental
  * @see Nesterov (2018), "Lectures on convex optimization", Section 2.1.4.

@@ -18,8 +18,8 @@ import { constant, sumOfSquares, sumOfSquaresHessian } from 'boundlab/internal';
 const smallestEigenvalueOf = (rows: readonly number[][]): number => safelyBelow(smallestCurvature(rows) / rows.length);
 
 /**
- * `f(x) = |A*(x - center)|^2/(2*n) + residual` with at least as many `rows` n as unknowns. L and mu are the extreme eigenvalues
- * of `A^T*A/n`, rounded outward.
+ * `f(x) = |A*(x - center)|^2/(2*n) + residual` with at least as many `rows` n as unknowns. L and mu are the extreme
+ * eigenvalues of `A^T*A/n`, rounded outward.
  * @experimental
  */
 export const overdeterminedLeastSquares = scenario({

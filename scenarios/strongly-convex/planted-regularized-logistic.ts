@@ -15,8 +15,8 @@ import { logisticDivergence } from 'boundlab/internal';
 import { LOGISTIC_DIVERGENCE } from '../formulas.js';
 
 /**
- * {@link plantedLogistic} with a ridge term, and a linear term that keeps the minimum 0 at `center`. It has `mu = ridge` and
- * `L = ridge + lambda_max(mean_i a_i*a_i^T)/4`.
+ * {@link plantedLogistic} with a ridge term, and a linear term that keeps the minimum 0 at `center`. It has
+ * `mu = ridge` and `L = ridge + lambda_max(mean_i a_i*a_i^T)/4`.
  * @experimental
  */
 export const plantedRegularizedLogistic = scenario({

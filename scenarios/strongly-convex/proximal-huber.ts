@@ -49,7 +49,9 @@ export const huberOnBox = scenario({
   },
 });
 
-/** Huber function plus ridge, with its proximal operator: `f(x) = sum_i mu*x_i^2/2 + huber(x_i, kink)`. @experimental */
+/**
+ * Huber function plus ridge, with its proximal operator: `f(x) = sum_i mu*x_i^2/2 + huber(x_i, kink)`. @experimental
+ */
 export const proximableHuber = scenario({
   title: 'Huber function plus ridge, with its proximal operator',
   formula: `f(x) = sum_i (mu*x_i^2/2 + huber(x_i, kink)), ${HUBER}`,

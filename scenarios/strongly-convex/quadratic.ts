@@ -3,8 +3,8 @@ import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functi
 import { decay, separableFlow } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i spectrum_i/2*x_i^2`, whose L and mu are exactly the extreme eigenvalues. For methods that are invariant under
- * rotations, a diagonal Hessian loses no generality.
+ * `f(x) = sum_i spectrum_i/2*x_i^2`, whose L and mu are exactly the extreme eigenvalues. For methods that are invariant
+ * under rotations, a diagonal Hessian loses no generality.
  *
  * @example
  * on(quadratic({ spectrum: [0.1, 1], start: [1, 0] }), { T: 10 });

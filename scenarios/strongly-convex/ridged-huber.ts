@@ -3,8 +3,8 @@ import { diagonalQuadratic, huberLink, positive, real, record, separable, sumObj
 import { HUBER } from '../formulas.js';
 
 /**
- * `f(x) = mu/2*x^2 + (L - mu)*huber(x, kink)`, with the curvature L up to the kink and mu beyond. Methods that estimate the
- * curvature from their last step can cycle on it.
+ * `f(x) = mu/2*x^2 + (L - mu)*huber(x, kink)`, with the curvature L up to the kink and mu beyond. Methods that estimate
+ * the curvature from their last step can cycle on it.
  * @experimental
  */
 export const ridgedHuber = scenario({

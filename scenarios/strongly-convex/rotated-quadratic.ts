@@ -14,8 +14,8 @@ import {
 import { reflect } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i spectrum_i/2*y_i^2`, where y is `x - center` reflected along `first` and `second`. The Hessian is dense, and L
- * and mu are exact in every arithmetic.
+ * `f(x) = sum_i spectrum_i/2*y_i^2`, where y is `x - center` reflected along `first` and `second`. The Hessian is
+ * dense, and L and mu are exact in every arithmetic.
  * @experimental
  */
 export const rotatedQuadratic = scenario({

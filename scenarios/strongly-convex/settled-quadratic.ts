@@ -1,7 +1,10 @@
 import { scenario } from 'boundlab';
 import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functions';
 
-/** {@link quadratic} started near its minimizer, so that the error comes from the noise rather than from the initial distance. @experimental */
+/**
+ * {@link quadratic} started near its minimizer, so that the error comes from the noise rather than from the initial
+ * distance. @experimental
+ */
 export const settledQuadratic = scenario({
   title: 'Quadratic, started next to its minimizer',
   formula: 'f(x) = sum_i spectrum_i*x_i^2/2',

@@ -23,7 +23,10 @@ function inOwnBasis(vectors: Rows): Matrix {
   return vectors.map((_, i) => Float64Array.from(axes, ({ value, vector }) => Math.sqrt(value) * vector[i]));
 }
 
-/** Trains the first layer of a network whose units come in pairs of opposite sign, next to gradient descent with its initial kernel. */
+/**
+ * Trains the first layer of a network whose units come in pairs of opposite sign, next to gradient descent with its
+ * initial kernel.
+ */
 function residualNorms(width: number, at: readonly number[], context: Context) {
   const n = 16;
   const inputs = inOwnBasis(toRows(context.data.rows.slice(0, n).map(toUnitVector)));

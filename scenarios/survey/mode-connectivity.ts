@@ -6,7 +6,10 @@ import { between, type Net, pathThrough, stopsBetween } from '../../theorems/lan
 import { initialWeights, RELU, testLoss, toRows, train } from './shared/classifier.js';
 import { Network } from './shared/network.js';
 
-/** Measures the largest loss on the theorem's path, at its dropout networks, at its ends, and halfway on the straight line. */
+/**
+ * Measures the largest loss on the theorem's path, at its dropout networks, at its ends, and halfway on the straight
+ * line.
+ */
 export function highestLosses(A: Net, B: Net, loss: (net: Net) => number) {
   const highest = (nets: readonly Net[]): number => Math.max(...nets.map(loss));
   const stops = stopsBetween(A, B);

@@ -13,8 +13,8 @@ import {
 import { lengthOf, absoluteQuadratic as link } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i weights_i*|x_i^2 - root^2|` on the box with the half-width `side = boxRatio*root`, started at `side*relativeStart`. It
- * is weakly convex with twice the largest weight, and `G = 2*side*|weights|`.
+ * `f(x) = sum_i weights_i*|x_i^2 - root^2|` on the box with the half-width `side = boxRatio*root`, started at
+ * `side*relativeStart`. It is weakly convex with twice the largest weight, and `G = 2*side*|weights|`.
  * @experimental
  */
 export const absoluteQuadratic = scenario({

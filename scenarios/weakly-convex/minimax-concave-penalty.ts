@@ -13,8 +13,8 @@ import {
 import { lengthOf, minimaxConcave, penaltyFlow, separableFlow } from 'boundlab/internal';
 
 /**
- * `f(x) = sum_i weights_i*p(x_i)`, where `p(t) = |t| - t^2/(2*width)` up to `|t| = width`, and p is constant beyond. It is
- * weakly convex with `max_i weights_i/width`, and `G = |weights|`.
+ * `f(x) = sum_i weights_i*p(x_i)`, where `p(t) = |t| - t^2/(2*width)` up to `|t| = width`, and p is constant beyond. It
+ * is weakly convex with `max_i weights_i/width`, and `G = |weights|`.
  *
  * @experimental
  * @see Zhang (2010), "Nearly unbiased variable selection under minimax concave penalty".

@@ -15,7 +15,9 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
 const read = (...path) => readFileSync(join(root, ...path), 'utf8');
 const readManifest = (folder) => JSON.parse(read(folder, 'package.json'));
 
-/** Returns the packages that are in no metafile: the prebuilt bundles in the wheel, and the runtime of the SDP solver. */
+/**
+ * Returns the packages that are in no metafile: the prebuilt bundles in the wheel, and the runtime of the SDP solver.
+ */
 function prebuiltPackages() {
   const insideMathjs = Object.keys(readManifest('node_modules/mathjs').dependencies);
   return ['mathjs', ...insideMathjs, 'ml-matrix', 'assemblyscript'].map((name) => `node_modules/${name}`);

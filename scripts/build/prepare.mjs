@@ -1,4 +1,7 @@
-/** The `prepare` script. A clone needs only the program, but a project that installs boundlab from Git needs the package. */
+/**
+ * The `prepare` script. A clone needs only the program, but a project that installs boundlab from Git needs the
+ * package.
+ */
 import { realpathSync } from 'node:fs';
 import { build, ROOT } from './targets.mjs';
 

@@ -1,4 +1,7 @@
-/** Writes a JSON Schema into `dist/schemas` for each type of src/cli/outputs.ts. Its declarations parse faster than its source. */
+/**
+ * Writes a JSON Schema into `dist/schemas` for each type of src/cli/outputs.ts. Its declarations parse faster than its
+ * source.
+ */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -25,8 +28,8 @@ const config = {
 };
 
 /**
- * No output contains a formula as IR. The generator still reads `Expr` where it is an unused default of a type parameter, or a field
- * next to one that an output selects, and it cannot describe that type.
+ * No output contains a formula as IR. The generator still reads `Expr` where it is an unused default of a type
+ * parameter, or a field next to one that an output selects, and it cannot describe that type.
  */
 const irParser = { supportsNode: (node) => node?.name?.text === 'Expr', createType: () => new UnknownType(false) };
 

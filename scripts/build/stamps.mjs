@@ -3,7 +3,10 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** Lists the files at or below some paths, relative to `root`. Missing paths and hidden files, such as caches, are left out. */
+/**
+ * Lists the files at or below some paths, relative to `root`. Missing paths and hidden files, such as caches, are left
+ * out.
+ */
 export function listFiles(root, paths) {
   return paths.flatMap((path) => {
     const found = statSync(join(root, path), { throwIfNoEntry: false });

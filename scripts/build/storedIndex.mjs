@@ -1,4 +1,6 @@
-/** The committed copy of the handbook's index. Computing the index parses all theorems, which `npm ci` cannot wait for. */
+/**
+ * The committed copy of the handbook's index. Computing the index parses all theorems, which `npm ci` cannot wait for.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { hashFiles, listFiles } from './stamps.mjs';

@@ -20,7 +20,7 @@ const LABEL = /^[A-Z][a-z]+: /;
 /** Formulas in backticks and links are not broken. */
 const WORD = /(?:`[^`]{1,60}`|\{@link [^}]*\}|\S)+/g;
 
-const isLong = (line) => [...line].length > WIDTH && /^\s*(\/\/|\/?\*)/.test(line) && !line.includes('biome-ignore');
+const isLong = (line) => [...line].length > WIDTH && /^\s*(\/\/|\/\*|\* )/.test(line) && !line.includes('biome-ignore');
 
 /** Tables, aligned columns and indented formulas must keep their lines. */
 const isProse = (indent, text) => text !== '' && indent.length < 4 && !/^\||\S {3}|^```/.test(text);

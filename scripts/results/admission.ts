@@ -1,4 +1,6 @@
-/** Applies the rules for admission. They are tests, which test/support/selection.ts restricts to some theorems and rows. */
+/**
+ * Applies the rules for admission. They are tests, which test/support/selection.ts restricts to some theorems and rows.
+ */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,8 +1,10 @@
 /**
- * Writes scenarios/data/fashion-mnist.bin.gz from the test set of Fashion-MNIST: `node scripts/results/fashionMnist.mjs DIR`.
- * DIR holds the t10k files, which the Debian package dataset-fashion-mnist installs.
+ * Writes scenarios/data/fashion-mnist.bin.gz from the test set of Fashion-MNIST:
+ * `node scripts/results/fashionMnist.mjs DIR`. DIR holds the t10k files, which the Debian package dataset-fashion-mnist
+ * installs.
  *
- * The file has one byte for each pixel of the 10,000 images, averaged over blocks of 2 x 2, and then one byte for each label.
+ * The file has one byte for each pixel of the 10,000 images, averaged over blocks of 2 x 2, and then one byte for each
+ * label.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,8 +1,9 @@
 /**
  * Checks proofs of the handbook with Lean, one after the other, and fails if Lean rejects one.
  *
- * `npm run test:external -- lean` checks three random proofs. Or give id prefixes, `--all`, or `--changed` for the proofs whose
- * record in scenarios/survey/results/lean.json is out of date. `--write` stores each result at once, so an interrupted run resumes.
+ * `npm run test:external -- lean` checks three random proofs. Or give id prefixes, `--all`, or `--changed` for the
+ * proofs whose record in scenarios/survey/results/lean.json is out of date. `--write` stores each result at once, so an
+ * interrupted run resumes.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { checkWithLean, compilePrelude } from '../../src/api/node/lean.ts';

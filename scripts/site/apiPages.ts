@@ -67,7 +67,10 @@ function formatPage(entry: string, text: string): string {
   ].join('\n\n');
 }
 
-/** Replaces the folder's contents with one page for each entry point. Throws if an export has no docstring, or a docstring has a dead link. */
+/**
+ * Replaces the folder's contents with one page for each entry point. Throws if an export has no docstring, or a
+ * docstring has a dead link.
+ */
 export async function writeApiPages(folder: string): Promise<void> {
   const typedoc = await Application.bootstrapWithPlugins({ ...OPTIONS, out: folder }, []);
   typedoc.converter.addUnknownSymbolResolver(({ symbolReference }, { project }, commentPart, declaration) => {

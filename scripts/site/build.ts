@@ -1,6 +1,7 @@
 /**
- * Builds the documentation site into docs/.vitepress/dist, from the built program. The arguments go to `boundlab report`: theorem
- * ids or a folder of results limit the handbook, which otherwise checks every theorem. DOCS_BASE is the path of the site on its server.
+ * Builds the documentation site into docs/.vitepress/dist, from the built program. The arguments go to
+ * `boundlab report`: theorem ids or a folder of results limit the handbook, which otherwise checks every theorem.
+ * DOCS_BASE is the path of the site on its server.
  */
 import { execFileSync } from 'node:child_process';
 import { cpSync } from 'node:fs';

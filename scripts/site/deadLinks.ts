@@ -1,4 +1,7 @@
-/** Finds dead links in the built site. VitePress checks neither anchors, nor its navigation, nor the pages of the handbook. */
+/**
+ * Finds dead links in the built site. VitePress checks neither anchors, nor its navigation, nor the pages of the
+ * handbook.
+ */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 

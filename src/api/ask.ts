@@ -64,7 +64,11 @@ const OPTION_NAMES = ['claimIndex', 'set', 'steps', 'proof', 'cache'];
  * @throws {@link UnsupportedError} if no PEP can be formulated for the claim.
  * @throws {@link InstanceError} if `set` names an unknown parameter, or `steps` does not apply.
  * @example
- * const query = theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= ?' });
+ * const query = theorem({
+ *   assumes: ['convex', 'smooth(L)', 'minimizer'],
+ *   method: 'x+ = x - ∇f(x)/L',
+ *   claim: 'gap <= ?',
+ * });
  * ask(query)[0].result; // 'gap <= L*D^2/(4*k + 2)'
  */
 export function ask<Id extends string>(

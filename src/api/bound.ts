@@ -39,7 +39,9 @@ export interface BoundResult {
   readonly id: string;
   readonly claim: number;
   readonly statement: string;
-  /** One value for each entry of the lists, or a single one. NaN where the claim's condition, such as k >= 1, is false. */
+  /**
+   * One value for each entry of the lists, or a single one. NaN where the claim's condition, such as k >= 1, is false.
+   */
   readonly values: readonly number[];
 }
 

@@ -43,7 +43,10 @@ export interface ProblemDescription extends ProblemReference {
   readonly constants: Readonly<Record<string, number>>;
 }
 
-/** The name of a scenario, your own scenario or `Problem`, a list of assumptions, or a theorem, which stands for its assumptions. */
+/**
+ * The name of a scenario, your own scenario or `Problem`, a list of assumptions, or a theorem, which stands for its
+ * assumptions.
+ */
 export type ProblemSource<Name extends string = string, Assumed extends string = string, Own extends string = never> =
   | Known<Name, TheoremId | ScenarioName | Own>
   | Scenario
@@ -93,12 +96,17 @@ export function describeProblem(
   });
 }
 
-/** Copies a problem for a solver that may work in place. Each field is copied alone, since `start` may be a part of `instance`. */
+/**
+ * Copies a problem for a solver that may work in place. Each field is copied alone, since `start` may be a part of
+ * `instance`.
+ */
 export function copyProblem<T extends ProblemDescription>(problem: T): T {
   return Object.fromEntries(Object.entries(problem).map(([name, value]) => [name, structuredClone(value)])) as T;
 }
 
-/** The oracles of a problem that minimizes f + h. A vector has `dimension` entries and is not modified. @experimental */
+/**
+ * The oracles of a problem that minimizes f + h. A vector has `dimension` entries and is not modified. @experimental
+ */
 export interface Oracles {
   /** f(x), without h. */
   value(x: ArrayLike<number>): number;
@@ -204,7 +212,9 @@ export function buildProblem(library: Library, { scenario, instance }: ProblemRe
   });
 }
 
-/** Collects the constants of the given assumptions. Without any, declared constants take precedence over implied ones. */
+/**
+ * Collects the constants of the given assumptions. Without any, declared constants take precedence over implied ones.
+ */
 export function constantsOf(
   library: Library,
   problem: Problem,

@@ -1,8 +1,8 @@
 /**
  * Widens the default test ranges of the horizon and of counts until the hypotheses can hold.
  *
- * SVRG needs an epoch of more than 16*L/mu steps, but `m ∈ ℕ` is drawn from 1..4. So the ranges 1..16, 1..64 and so on are
- * tried, until enough draws satisfy the hypotheses. A range that the author has given stays as it is.
+ * SVRG needs an epoch of more than 16*L/mu steps, but `m ∈ ℕ` is drawn from 1..4. So the ranges 1..16, 1..64 and so on
+ * are tried, until enough draws satisfy the hypotheses. A range that the author has given stays as it is.
  */
 
 import { attempt } from '../engines/testing/perturbTestCase.js';
@@ -38,7 +38,9 @@ export function withReachableRanges(loaded: LoadedTheorem): LoadedTheorem {
   return best.loaded;
 }
 
-/** Lists the unbounded integers with a default range on which a condition, or the range of another parameter, depends. */
+/**
+ * Lists the unbounded integers with a default range on which a condition, or the range of another parameter, depends.
+ */
 function listRestrictedCounts(theorem: Theorem): { name: string; range: readonly [number, number] }[] {
   const { parameters, conditions, horizon, testRanges = {} } = theorem;
   const symbolsOf = (formula: Expr): string[] =>

@@ -40,7 +40,11 @@ export interface ReplayOptions extends TestCaseOptions, SamplingOptions, UserDef
  * @param testCase - The `counterexample` of a verdict, or an instance with values for all parameters.
  * @throws {@link InstanceError} if the test case is incomplete or does not satisfy the theorem's conditions.
  * @example
- * const tooSmall = theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= L*D^2/9' });
+ * const tooSmall = theorem({
+ *   assumes: ['convex', 'smooth(L)', 'minimizer'],
+ *   method: 'x+ = x - ∇f(x)/L',
+ *   claim: 'gap <= L*D^2/9',
+ * });
  * replay(tooSmall, check(tooSmall).counterexample!).verdict; // 'violated'
  */
 export function replay<Id extends string>(

@@ -45,7 +45,10 @@ export function searchRound(theorem: TheoremInput, options: SearchOptions = {}, 
   return bestRound(results) ?? explore(loaded.id, loaded.theorem, loaded.library, settings);
 }
 
-/** Selects the worst verdict, then the largest ratio, then the earliest round, so the order of completion does not matter. */
+/**
+ * Selects the worst verdict, then the largest ratio, then the earliest round, so the order of completion does not
+ * matter.
+ */
 export function bestRound(rounds: readonly SearchRound[]): SearchRound | undefined {
   const severity = ({ verdict }: SearchRound): number => ['holds', 'inconclusive', 'violated'].indexOf(verdict);
   const ratio = ({ best }: SearchRound): number => best?.ratio ?? -1;

@@ -15,8 +15,8 @@ export interface CheckResult extends Verdict {
 }
 
 /**
- * Compares a verdict with the expected one. The status is 'wrong' if a claim has the opposite verdict or a stage fails, and
- * 'inconclusive' if a claim or a stage is undecided. A known false claim is expected to be violated.
+ * Compares a verdict with the expected one. The status is 'wrong' if a claim has the opposite verdict or a stage fails,
+ * and 'inconclusive' if a claim or a stage is undecided. A known false claim is expected to be violated.
  */
 export function verdictStatus({ claims, stages }: Verdict): Standing {
   const unexpected = claims.filter(({ verdict, expected }) => verdict !== expected);
@@ -30,5 +30,8 @@ export const hasPassed = (verdict: Verdict): boolean => verdictStatus(verdict) =
 /** Adds the field `passed` to a finished verdict. */
 export const withPassed = (verdict: Verdict): CheckResult => ({ ...verdict, passed: hasPassed(verdict) });
 
-/** Whether a test that expects the theorem to hold passes: every claim holds, every mutant is killed, and every proof checks. */
+/**
+ * Whether a test that expects the theorem to hold passes: every claim holds, every mutant is killed, and every proof
+ * checks.
+ */
 export const holds = (verdict: Verdict): boolean => verdict.verdict === 'holds' && hasPassed(verdict);

@@ -20,7 +20,10 @@ import { validateOptions } from './optionFields.js';
 
 const SCHEMA = 'boundlab/verification@2';
 
-/** A proof as `boundlab prove --certify` writes it. It is checked against the theorem that it names, or else its own copy. */
+/**
+ * A proof as `boundlab prove --certify` writes it. It is checked against the theorem that it names, or else its own
+ * copy.
+ */
 export interface ProofFile {
   readonly schema: 'boundlab/proof@2';
   readonly theorem: string;

@@ -35,8 +35,8 @@ export interface JUnitCase {
 }
 
 /**
- * Runs a command that adds test cases to a list, and writes them to a file, if one is named. The report has a failure or an
- * error whenever the command throws, or its exit status is not 0.
+ * Runs a command that adds test cases to a list, and writes them to a file, if one is named. The report has a failure
+ * or an error whenever the command throws, or its exit status is not 0.
  */
 export async function withJUnitReport(
   path: string | undefined,

@@ -1,8 +1,8 @@
 /**
  * Lets other threads share the search of one theorem.
  *
- * The check takes its tasks from the front of a list, and the threads of `searchThread.ts` from the back. A task has the
- * same result in each, so the clock and the failures of a thread only affect how long the check takes.
+ * The check takes its tasks from the front of a list, and the threads of `searchThread.ts` from the back. A task has
+ * the same result in each, so the clock and the failures of a thread only affect how long the check takes.
  */
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
@@ -43,7 +43,9 @@ function startThread(data: Omit<ThreadData, 'port'>): { worker: Worker; port: Me
   return { worker, port: localPort };
 }
 
-/** Returns a helper for the theorem with this id. If there is a long search, it starts at most one thread for each task. */
+/**
+ * Returns a helper for the theorem with this id. If there is a long search, it starts at most one thread for each task.
+ */
 export const searchHelper =
   (id: string, inputs: UserInputs, maxThreads: number): SearchHelper =>
   (plan) => {

@@ -14,7 +14,8 @@ import { EXIT } from './usage.js';
 import type { TaskOutcome } from './worker.js';
 
 /**
- * Checks theorems with many seeds and returns the exit status. After an interruption, it summarizes the finished checks.
+ * Checks theorems with many seeds and returns the exit status. After an interruption, it summarizes the finished
+ * checks.
  *
  * @param tasks - Pairs of a theorem and a seed.
  */

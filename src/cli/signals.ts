@@ -31,8 +31,8 @@ export async function untilSignal(work: Promise<unknown>, stop: AbortController)
 }
 
 /**
- * Lets Ctrl-C abort a computation that blocks the main thread, where no signal handler can run. It stops without running
- * its `finally` blocks, so the caller must not use the engine afterwards.
+ * Lets Ctrl-C abort a computation that blocks the main thread, where no signal handler can run. It stops without
+ * running its `finally` blocks, so the caller must not use the engine afterwards.
  *
  * @throws An error for which {@link isInterruption} is true.
  */

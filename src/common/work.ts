@@ -1,10 +1,10 @@
 /**
  * The counter of work, in which all budgets are measured. Unlike time, it is the same on every machine.
  *
- * The unit is a few nanoseconds of computation, and a call of a float64 operation counts 3. The arithmetics, the vector spaces,
- * the oracles and the random streams increase the counter as they compute. Amounts are integers, so that the work of a
- * computation does not depend on what the thread has done before. For the same reason, whatever is cached beyond one
- * test case must be computed inside {@link withoutCounting}.
+ * The unit is a few nanoseconds of computation, and a call of a float64 operation counts 3. The arithmetics, the vector
+ * spaces, the oracles and the random streams increase the counter as they compute. Amounts are integers, so that the
+ * work of a computation does not depend on what the thread has done before. For the same reason, whatever is cached
+ * beyond one test case must be computed inside {@link withoutCounting}.
  */
 
 /** The work of about one second on one core of a current processor. */

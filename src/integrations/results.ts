@@ -1,4 +1,7 @@
-/** The public `run` and `reproduce`, which add the figure to the table of their use case, and show progress in a notebook. */
+/**
+ * The public `run` and `reproduce`, which add the figure to the table of their use case, and show progress in a
+ * notebook.
+ */
 
 import type { Curves } from '../api/experiments/curves.js';
 import { measureRates, type ReproduceOptions } from '../api/experiments/reproduce.js';
@@ -25,16 +28,18 @@ function withFigure(table: TableWithIterates): Results {
 /**
  * Runs methods with the same problem, noise and measure. A theorem gives its method together with its bound.
  *
- * The parameters of a theorem that `at` does not set minimize the bound at the last iteration, with a penalty on untypical
- * values. Outside the hypotheses a curve has no bound, and its `note` says why.
+ * The parameters of a theorem that `at` does not set minimize the bound at the last iteration, with a penalty on
+ * untypical values. Outside the hypotheses a curve has no bound, and its `note` says why.
  *
- * @param curves - Theorems or their ids, built-in methods or their names, update rules, and results of `at`. The keys of an
- *   object name the curves.
+ * @param curves - Theorems or their ids, built-in methods or their names, update rules, and results of `at`. The keys
+ *   of an object name the curves.
  * @returns One row for each curve and iteration. A run of more than 200 steps is recorded at up to 200 iterations.
- * @throws {@link InstanceError} if the problem lacks what a method needs, or a parameter has no value and none can be chosen.
+ * @throws {@link InstanceError} if the problem lacks what a method needs, or a parameter has no value and none can be
+ *   chosen.
  * @example
  * const on = Problem.fromScenario('large/spectral-dented', { noise: { variance: 0.1 } });
- * run({ SGD: loadTheorem('sgd/nonconvex-fixed-step').at({ eta: [0.01, '1/L'] }), Adam: 'adam' }, { on, steps: 100 }).curves;
+ * const SGD = loadTheorem('sgd/nonconvex-fixed-step').at({ eta: [0.01, '1/L'] });
+ * run({ SGD, Adam: 'adam' }, { on, steps: 100 }).curves;
  */
 export function run<Name extends string, Measured extends string>(
   curves: Curves<Name>,
@@ -47,9 +52,9 @@ export function run<Name extends string, Measured extends string>(
 /**
  * Measures the rate of a theorem, and compares it with the rate of the bound.
  *
- * A theorem of the survey repeats the experiment of its cell. For any other, the assumptions select the problem, and the
- * bound selects the swept variable. Each option changes one part: `on` the problem, `set` a parameter or a quantity of the
- * problem, and `sweep` the horizontal axis. With `on`, it takes the curves of {@link run}.
+ * A theorem of the survey repeats the experiment of its cell. For any other, the assumptions select the problem, and
+ * the bound selects the swept variable. Each option changes one part: `on` the problem, `set` a parameter or a quantity
+ * of the problem, and `sweep` the horizontal axis. With `on`, it takes the curves of {@link run}.
  *
  * @returns The status `inconclusive` with a note if no problem or sweep fits.
  * @throws {@link DefinitionError} if the theorem states no rate.

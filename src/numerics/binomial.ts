@@ -9,8 +9,8 @@ export interface Binomial {
 }
 
 /**
- * Computes the binomial distribution with n trials and the success probability p, from the ratios of adjacent probabilities,
- * starting at the mode. The relative error of a probability is at most about 2n machine epsilons.
+ * Computes the binomial distribution with n trials and the success probability p, from the ratios of adjacent
+ * probabilities, starting at the mode. The relative error of a probability is at most about 2n machine epsilons.
  * @experimental
  */
 export function binomial(n: number, p: number): Binomial {

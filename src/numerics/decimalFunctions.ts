@@ -1,9 +1,13 @@
-/** Elementary functions of decimal numbers, computed in binary fixed point because the series of decimal.js are slow. */
+/**
+ * Elementary functions of decimal numbers, computed in binary fixed point because the series of decimal.js are slow.
+ */
 
 import type { Decimal } from 'decimal.js';
 import { FixedPoint } from './fixedPoint.js';
 
-/** Extra digits of the intermediate results. The range reductions, and a result as small as 1e-8, lose fewer than 30. */
+/**
+ * Extra digits of the intermediate results. The range reductions, and a result as small as 1e-8, lose fewer than 30.
+ */
 const GUARD_DIGITS = 60;
 /** The digits after the last one that is kept, if they are too close to a tie or to an exact result to be rounded. */
 const HARD_TO_ROUND = /^([05]0{20}|[49]9{20})/;

@@ -8,7 +8,9 @@ const VECTORS = ['out', 'x', 'coefficients'] as const;
 /** The size of a vector's slot in the argument block of a loop; see `assemble`. */
 const SLOT_BYTES = 16;
 
-/** A formula for one entry of the result. `{ number: i }` stands for the i-th of the numbers that the loop is bound to. */
+/**
+ * A formula for one entry of the result. `{ number: i }` stands for the i-th of the numbers that the loop is bound to.
+ */
 export type Entry = LoopEntry<(typeof VECTORS)[number], number>;
 
 /** The entry of the point. */

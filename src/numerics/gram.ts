@@ -26,8 +26,8 @@ function formationError(rows: Rows, matrix: Rows): number {
 }
 
 /**
- * Returns an upper bound on the largest eigenvalue of `sum_i weights_i*a_i*a_i^T`, including rounding errors. This is L for
- * `ridges(square, rows, offsets, weights)`.
+ * Returns an upper bound on the largest eigenvalue of `sum_i weights_i*a_i*a_i^T`, including rounding errors. This is L
+ * for `ridges(square, rows, offsets, weights)`.
  *
  * @param rows - The n >= 1 vectors `a_i`, each of length d.
  * @param weights - The n weights, none negative. Default: ones.
@@ -40,8 +40,8 @@ export function largestCurvature(rows: Rows, weights?: readonly number[]): numbe
 }
 
 /**
- * Returns a lower bound on the smallest eigenvalue of the same matrix as in {@link largestCurvature}, which is mu for least squares.
- * It is not positive if the rows may be rank deficient.
+ * Returns a lower bound on the smallest eigenvalue of the same matrix as in {@link largestCurvature}, which is mu for
+ * least squares. It is not positive if the rows may be rank deficient.
  *
  * @example
  * smallestCurvature([[1, 0], [0, 2]]); // 1
@@ -52,8 +52,9 @@ export function smallestCurvature(rows: Rows, weights?: readonly number[]): numb
 }
 
 /**
- * Increases a positive upper bound by 32 units of relative rounding, which covers a short sum. Use it for a computed constant such
- * as L, because a counterexample is confirmed in high precision, where a constant that was rounded down is false.
+ * Increases a positive upper bound by 32 units of relative rounding, which covers a short sum. Use it for a computed
+ * constant such as L, because a counterexample is confirmed in high precision, where a constant that was rounded down
+ * is false.
  *
  * @example
  * safelyAbove(0.1 + 0.7) >= 0.8; // true

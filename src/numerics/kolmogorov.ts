@@ -3,7 +3,8 @@
 import { pow } from './pow.js';
 
 /**
- * Computes `P(D_n < t)` for the Kolmogorov-Smirnov statistic of n samples. The absolute error is about 1e-13 for n up to 100.
+ * Computes `P(D_n < t)` for the Kolmogorov-Smirnov statistic of n samples. The absolute error is about 1e-13 for n up
+ * to 100.
  *
  * @experimental
  * @example

@@ -15,7 +15,10 @@ const LEAST_GAIN = 1.001;
 /** The links (i, j) with equal i + j modulo n have no node in common. */
 export const matchingOf = (i: number, j: number, nodes: number): number => (i + j) % nodes;
 
-/** Matching l is active with the probability `rates[l]/total`, independently. Its links then have `factor` times their weights. */
+/**
+ * Matching l is active with the probability `rates[l]/total`, independently. Its links then have `factor` times their
+ * weights.
+ */
 export interface RandomMatchings<Factor = number> {
   readonly rates: readonly number[];
   readonly total: number;
@@ -50,9 +53,9 @@ export function drawMixingMatrix(
 }
 
 /**
- * Returns E[W²] for the mixing matrix W = I - A of one iteration, where A is the Laplacian of the active links. Different
- * matchings are independent, so E[A²] is (E A)² plus the variance of each link. The Laplacian of a link with weight w has
- * the square 2w times itself.
+ * Returns E[W²] for the mixing matrix W = I - A of one iteration, where A is the Laplacian of the active links.
+ * Different matchings are independent, so E[A²] is (E A)² plus the variance of each link. The Laplacian of a link with
+ * weight w has the square 2w times itself.
  */
 export function expectedSquare(weights: Weights, { rates, total, factor }: RandomMatchings): Matrix {
   const laplacianOf = (term: (weight: number, probability: number) => number): Matrix =>

@@ -15,7 +15,8 @@ function upperTail(x: number): number {
 }
 
 /**
- * Computes P(X <= x) for a standard normal X. The relative error is below 1e-13 until the result underflows near x = -37.5.
+ * Computes P(X <= x) for a standard normal X. The relative error is below 1e-13 until the result underflows near x =
+ * -37.5.
  *
  * @experimental
  * @example

@@ -2,8 +2,8 @@
  * A power function that returns the same bits in every version of Node.js.
  *
  * Node.js 24 leaves `**` to the system's C library, and earlier versions do not. One different bit in a drawn test case
- * changes the course of a search. Here exp(y log x) is computed with a table of the roots 2^(j/256). A name that ends in
- * "tail" is the rounding error of the number without that ending.
+ * changes the course of a search. Here exp(y log x) is computed with a table of the roots 2^(j/256). A name that ends
+ * in "tail" is the rounding error of the number without that ending.
  */
 
 import { productError, sumError } from './compensated.js';
@@ -34,11 +34,12 @@ const MAX_SHIFT = 600;
 const POWERS_OF_TWO = Float64Array.from({ length: 2 * MAX_SHIFT + 1 }, (_, i) => 2 ** (i - MAX_SHIFT));
 
 /**
- * Computes `base ** exponent`, with the same result in every version of Node.js. Use it in scenarios and computations, so that
- * a seed gives the same verdict everywhere.
+ * Computes `base ** exponent`, with the same result in every version of Node.js. Use it in scenarios and computations,
+ * so that a seed gives the same verdict everywhere.
  *
  * @experimental
- * @returns The power, with an error of about half a unit in the last place. Zeros, infinities and NaN are treated as by `**`.
+ * @returns The power, with an error of about half a unit in the last place. Zeros, infinities and NaN are treated as by
+ *   `**`.
  * @example
  * pow(16, 0.25); // 2
  * @see Tang (1989), "Table-driven implementation of the exponential function in IEEE floating-point arithmetic".

@@ -20,7 +20,9 @@ export interface SampledRows {
   readonly slope: ((t: number) => number) | undefined;
 }
 
-/** Each iteration draws a row, takes the gradient of its function at `point`, and runs a loop that reads this gradient. */
+/**
+ * Each iteration draws a row, takes the gradient of its function at `point`, and runs a loop that reads this gradient.
+ */
 export interface Iterations {
   readonly of: SampledRows;
   readonly stream: Stream;

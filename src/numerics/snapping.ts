@@ -3,10 +3,10 @@ import type { Decimal } from 'decimal.js';
 import { type Arithmetic, decimals } from './arithmetic.js';
 
 /**
- * Creates an arithmetic that trusts two thirds of its digits. A result is a residue if all trusted digits canceled in it, or if it
- * is a multiple of a residue. Residues keep their value in sums and products, so a run is the same as in `decimals(digits)`. They
- * count as zero in comparisons, `floor`, quotients, logarithms and roots: `ceil(log2(2^47))` is 47, and the ratio of two
- * distances that have converged is NaN.
+ * Creates an arithmetic that trusts two thirds of its digits. A result is a residue if all trusted digits canceled in
+ * it, or if it is a multiple of a residue. Residues keep their value in sums and products, so a run is the same as in
+ * `decimals(digits)`. They count as zero in comparisons, `floor`, quotients, logarithms and roots: `ceil(log2(2^47))`
+ * is 47, and the ratio of two distances that have converged is NaN.
  * @internal
  */
 export function snappingDecimals(digits: number): Arithmetic<Decimal> {

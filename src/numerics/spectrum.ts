@@ -87,8 +87,8 @@ export interface SlowestMode {
 }
 
 /**
- * Computes the largest modulus of an eigenvalue other than 1: the rate at which `x+ = matrix*x` approaches a fixed point. The
- * rank of `matrix - I` decides how many eigenvalues are 1, so a slow mode such as 1 - 1e-12 still counts.
+ * Computes the largest modulus of an eigenvalue other than 1: the rate at which `x+ = matrix*x` approaches a fixed
+ * point. The rank of `matrix - I` decides how many eigenvalues are 1, so a slow mode such as 1 - 1e-12 still counts.
  *
  * @example
  * slowestMode([[1, 0], [0, 0.5]]).rate; // 0.5

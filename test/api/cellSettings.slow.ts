@@ -1,4 +1,6 @@
-/** In every cell, a setting changes the run or is refused with a hint, and the result prints the value that was used. */
+/**
+ * In every cell, a setting changes the run or is refused with a hint, and the result prints the value that was used.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { nameCell } from '../../src/api/experiments/cells.js';

@@ -39,7 +39,8 @@ describe('a problem from data', () => {
     const objective = buildPart<BuiltProblem>(parts, 'objective')!;
     const { regularizable, ...others } = objective.facts;
     expect(violationsOf(parts, objective, Object.keys(others))).toEqual([]);
-    // The audit of the cubic step has a relative tolerance, and the gradient at a computed minimizer is a rounding error.
+    // The audit of the cubic step has a relative tolerance, and the gradient at a computed minimizer is a rounding
+    // error.
     if (regularizable)
       expect(violationsOf(parts, { ...objective, minimizer: undefined }, ['regularizable'])).toEqual([]);
     expect(ALL.filter((fact) => fact in objective.facts)).toEqual(expected);

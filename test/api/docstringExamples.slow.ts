@@ -1,6 +1,7 @@
 /**
- * Type-checks and runs the examples in the docstrings of public exports. An example may use any export without importing it. If a line
- * ends with a comment that is a value, as in `norm([3, 4]); // 5`, its result must agree with that value to five decimals.
+ * Type-checks and runs the examples in the docstrings of public exports. An example may use any export without
+ * importing it. If a line ends with a comment that is a value, as in `norm([3, 4]); // 5`, its result must agree with
+ * that value to five decimals.
  */
 
 import { writeFileSync } from 'node:fs';
@@ -16,7 +17,9 @@ import { ENTRY_POINTS, examplesOf, options, pathOf, program } from './publicApi.
 const NOT_RUN = ['boundlab/external', 'boundlab/notebook'];
 const LINE_WITH_VALUE = /^(?!const )(.*); \/\/ ([-\d'[{].*|true|false)$/gm;
 
-/** Finds the file of each export that the code mentions. The example's own entry point comes first, and then the root. */
+/**
+ * Finds the file of each export that the code mentions. The example's own entry point comes first, and then the root.
+ */
 function resolveNames(code: string, entry: (typeof ENTRY_POINTS)[number]): [name: string, file: string][] {
   const math = ENTRY_POINTS.find(({ name }) => name === 'boundlab/math')!;
   return [...new Set(code.match(/\w+/g))].flatMap((word) => {

@@ -1,4 +1,7 @@
-/** Tests the errors that the docstrings of `boundlab/functions` promise. Most of these calls would otherwise give NaN in a later run. */
+/**
+ * Tests the errors that the docstrings of `boundlab/functions` promise. Most of these calls would otherwise give NaN in
+ * a later run.
+ */
 import { expect, it } from 'vitest';
 import { DefinitionError } from '../../src/common/errors.js';
 import {

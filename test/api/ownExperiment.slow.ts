@@ -1,4 +1,7 @@
-/** Compares the standard figures with plain code that shares nothing with the library, and tests the options behind them. */
+/**
+ * Compares the standard figures with plain code that shares nothing with the library, and tests the options behind
+ * them.
+ */
 import { describe, expect, it } from 'vitest';
 import { type Loss, loadMethod, loadTheorem, method, Problem, type Results, reproduce, run } from '../../src/index.js';
 

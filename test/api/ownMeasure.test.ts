@@ -1,4 +1,6 @@
-/** Tests the iterates of `run`, measures that are functions, several problems in one result, and the labels of figures. */
+/**
+ * Tests the iterates of `run`, measures that are functions, several problems in one result, and the labels of figures.
+ */
 import { describe, expect, it, vi } from 'vitest';
 import { loadTheorem, method, Problem, reproduce, run } from '../../src/index.js';
 

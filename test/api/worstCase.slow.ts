@@ -12,7 +12,10 @@ const { ask, InstanceError, prove, theorem, UnsupportedError, verify, worstCase 
 );
 
 const ID = 'gd/convex-last-iterate-exact';
-/** L D^2 / (4 N + 2) at L = D = 1: Drori & Teboulle, Performance of first-order methods for smooth convex minimization, 2014. */
+/**
+ * L D^2 / (4 N + 2) at L = D = 1: Drori & Teboulle, Performance of first-order methods for smooth convex minimization,
+ * 2014.
+ */
 const steps = 3;
 const EXACT = 1 / 14;
 /** The relative accuracy of values and certificates. */

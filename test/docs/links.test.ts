@@ -1,4 +1,6 @@
-/** Checks the relative links of the documentation, including the anchors and repository files that VitePress ignores. */
+/**
+ * Checks the relative links of the documentation, including the anchors and repository files that VitePress ignores.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { moveLinks } from '../../scripts/site/notebookPages.js';

@@ -1,4 +1,6 @@
-/** Tests that a formula in the docstring of a built-in method can be used as input, unless it is marked as pseudocode. */
+/**
+ * Tests that a formula in the docstring of a built-in method can be used as input, unless it is marked as pseudocode.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parseExpression } from '../../src/language/syntax/parser.js';

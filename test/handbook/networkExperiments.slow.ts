@@ -1,4 +1,7 @@
-/** Tests the survey's experiments on networks: their gradients, their agreement with the theorems, and that they can fail. */
+/**
+ * Tests the survey's experiments on networks: their gradients, their agreement with the theorems, and that they can
+ * fail.
+ */
 import { describe, expect, it } from 'vitest';
 import { lossesOnPath } from '../../scenarios/survey/landscape.js';
 import { countForSubsetSum } from '../../scenarios/survey/lottery-tickets.js';

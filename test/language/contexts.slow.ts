@@ -1,4 +1,7 @@
-/** Each construct has its standard meaning in each context. Every exception is a refusal that is listed here with its reason. */
+/**
+ * Each construct has its standard meaning in each context. Every exception is a refusal that is listed here with its
+ * reason.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { BoundlabError } from '../../src/common/errors.js';

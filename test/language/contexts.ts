@@ -1,4 +1,6 @@
-/** Constructs of the formula language with their standard values, and the eight contexts in which a formula can stand. */
+/**
+ * Constructs of the formula language with their standard values, and the eight contexts in which a formula can stand.
+ */
 
 import { quadratic } from 'boundlab/scenarios';
 import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
@@ -180,8 +182,9 @@ function inData({ text, about }: Construct): number {
 }
 
 /**
- * The PEP measures points from x*. With mu = 1 and D = 1, a quadratic attains the contraction factor of every iteration:
- * L/2 x^2 for the step size 0.9, and mu/2 x^2 for 0.25. A mean of iterates needs the second, whose signs do not alternate.
+ * The PEP measures points from x*. With mu = 1 and D = 1, a quadratic attains the contraction factor of every
+ * iteration: L/2 x^2 for the step size 0.9, and mu/2 x^2 for 0.25. A mean of iterates needs the second, whose signs do
+ * not alternate.
  */
 function inWorstCase(construct: Construct): ReturnType<Context['evaluate']> {
   const { text } = construct;
@@ -195,7 +198,9 @@ function inWorstCase(construct: Construct): ReturnType<Context['evaluate']> {
   return [value - shift, (j) => [(1 - step * curvature) ** j]];
 }
 
-/** States that the construct is below a bound that it exceeds, and reads its value and the point from the refutation. */
+/**
+ * States that the construct is below a bound that it exceeds, and reads its value and the point from the refutation.
+ */
 function inAssumption({ text }: Construct): ReturnType<Context['evaluate']> {
   const { holds, constants } = assumption({
     axis: 'objective',

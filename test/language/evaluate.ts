@@ -22,7 +22,9 @@ export const aboutData = (claim: string, where?: Fields): Theorem =>
 export const valueOnData = (formula: string, where?: Fields): number =>
   simulateTestCase(aboutData('-|u| <= value', { ...where, value: formula }), { tight: true }).rows[0].claims[0]!.right;
 
-/** By default, the method halves x on f(x) = |x|^2/2 from (4.8, 6.4), so the norms of the iterates are 8, 4, 2 and 1. */
+/**
+ * By default, the method halves x on f(x) = |x|^2/2 from (4.8, 6.4), so the norms of the iterates are 8, 4, 2 and 1.
+ */
 export const aboutRun = (fields: Fields): Theorem =>
   theorem({
     assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],

@@ -1,6 +1,6 @@
 /**
- * Generates well-typed theorems: an update rule and a quantity. Every vector is a length and every number is free of units,
- * so the units fit as well. The formulas are templates, which can be written in any notation.
+ * Generates well-typed theorems: an update rule and a quantity. Every vector is a length and every number is free of
+ * units, so the units fit as well. The formulas are templates, which can be written in any notation.
  */
 
 import { quadratic } from 'boundlab/scenarios';
@@ -10,8 +10,8 @@ import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { theorem } from '../../src/model/reader/theorem.js';
 
 /**
- * The iterate x, a vector state m, a scalar state s, a vector y of one iteration, the parameters a and b, the indices i of
- * coordinates and j of iterations, the counter k, and the objective f.
+ * The iterate x, a vector state m, a scalar state s, a vector y of one iteration, the parameters a and b, the indices i
+ * of coordinates and j of iterations, the counter k, and the objective f.
  */
 export const STANDARD = {
   x: 'x',
@@ -62,8 +62,8 @@ export const notations: fc.Arbitrary<Names> = fc
   .filter(({ a, b }) => a !== 'x' && b !== 'x');
 
 /**
- * In a rule, S is any number, V any vector, and C any condition. Comparisons have an odd offset, so that rounding does not
- * decide a tie. Divisors and radicands are positive.
+ * In a rule, S is any number, V any vector, and C any condition. Comparisons have an odd offset, so that rounding does
+ * not decide a tie. Divisors and radicands are positive.
  */
 const RULES = {
   S: [
@@ -165,8 +165,8 @@ export const textOf = ({ lines, quantity }: Template, names: Names): string[] =>
 ];
 
 /**
- * Defines a theorem about a function class. It declares the iterate, since a generated rule can have two candidates, and
- * the counter if no subscript shows it.
+ * Defines a theorem about a function class. It declares the iterate, since a generated rule can have two candidates,
+ * and the counter if no subscript shows it.
  */
 export const aboutRuns = (text: readonly string[], { x, a, b, k, hasMarks }: Names): Theorem =>
   theorem({

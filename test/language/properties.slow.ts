@@ -1,4 +1,7 @@
-/** Properties of the formula language on generated theorems: spelling has no meaning, every token has one, and evaluators agree. */
+/**
+ * Properties of the formula language on generated theorems: spelling has no meaning, every token has one, and
+ * evaluators agree.
+ */
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';

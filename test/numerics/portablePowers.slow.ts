@@ -1,4 +1,6 @@
-/** Keeps `**` and `Math.pow`, whose last bit depends on the version of Node.js, out of the code that decides a verdict. */
+/**
+ * Keeps `**` and `Math.pow`, whose last bit depends on the version of Node.js, out of the code that decides a verdict.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { parse } from '@babel/parser';
 import { expect, it } from 'vitest';

@@ -1,4 +1,6 @@
-/** Compares the Hessian that formulas read as ∇²f(x) with differences of the gradient, on every scenario that has one. */
+/**
+ * Compares the Hessian that formulas read as ∇²f(x) with differences of the gradient, on every scenario that has one.
+ */
 
 import { expect, it } from 'vitest';
 import { check } from '../../src/index.js';

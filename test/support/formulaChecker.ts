@@ -9,7 +9,9 @@ import { parseDefinition } from '../../src/language/syntax/statements.js';
 
 const source = (text: string) => ({ text, where: 'test' });
 
-/** Returns a checker of formulas in a number c, vectors u and v with n and m entries, and the definitions in `where`. */
+/**
+ * Returns a checker of formulas in a number c, vectors u and v with n and m entries, and the definitions in `where`.
+ */
 export function formulaChecker(where: Readonly<Record<string, string>>): (formula: string) => Expr {
   const n = variable('n', 'parameter', { isInteger: true });
   const m = variable('m', 'parameter', { isInteger: true });

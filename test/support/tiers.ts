@@ -3,13 +3,17 @@ import { hash } from '../../src/numerics/random.js';
 
 export const isRelease = process.env.BOUNDLAB_RELEASE === '1';
 
-/** The seed of the samples and of the property tests. Its default is fixed, so that an unrelated commit changes neither. */
+/**
+ * The seed of the samples and of the property tests. Its default is fixed, so that an unrelated commit changes neither.
+ */
 export const SEED = Number(process.env.SEED || 1);
 
 /** The value `release` in the release suite, and `gate` in all other runs. */
 export const byTier = <T>({ gate, release }: { gate: T; release: T }): T => (isRelease ? release : gate);
 
-/** Samples about one case in n, and at least one. A hash of the name decides, so a new case does not change the others. */
+/**
+ * Samples about one case in n, and at least one. A hash of the name decides, so a new case does not change the others.
+ */
 export function sample<T>(n: number, cases: readonly T[], nameOf: (item: T) => string = JSON.stringify): readonly T[] {
   const remainders = cases.map((item) => Math.abs(hash(SEED, nameOf(item))) % n);
   const least = Math.min(...remainders);

@@ -1,7 +1,7 @@
 /**
- * Tests the constants of the scenarios from both sides. A constant that is too tight fails the audit, which here runs at
- * the ends of the ranges. One that is too loose passes every audit and every theorem, so the snapshot lists the constants
- * of one instance, and marks those that the audit finds attained.
+ * Tests the constants of the scenarios from both sides. A constant that is too tight fails the audit, which here runs
+ * at the ends of the ranges. One that is too loose passes every audit and every theorem, so the snapshot lists the
+ * constants of one instance, and marks those that the audit finds attained.
  *
  * Accept a change with `npm run update -- reference`.
  */

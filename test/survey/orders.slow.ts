@@ -2,8 +2,8 @@
  * Compares the order that a cell prints with its bound.
  *
  * The printed text is read as a formula. For a linear rate, it must have the factor of the bound. Otherwise bound/order
- * must be the same at two distant values of the swept variable, which needs no run. A bound with values from a run, and a
- * cell that sweeps its problem, are compared at the ends of the stored curve. Only the swept variable is tested.
+ * must be the same at two distant values of the swept variable, which needs no run. A bound with values from a run, and
+ * a cell that sweeps its problem, are compared at the ends of the stored curve. Only the swept variable is tested.
  */
 
 import { evaluate as calculate } from 'mathjs';

@@ -1,4 +1,7 @@
-/** Tests that the edits of `npm run bench -- planted-bugs` still apply. In `npm test`, this would notice every planted bug. */
+/**
+ * Tests that the edits of `npm run bench -- planted-bugs` still apply. In `npm test`, this would notice every planted
+ * bug.
+ */
 import { expect, it } from 'vitest';
 import { BUGS } from '../../bench/plantedBugs/bugs.js';
 import { WITHOUT_IDEA } from '../../bench/plantedBugs/ideas.js';

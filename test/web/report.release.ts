@@ -24,7 +24,10 @@ const verdicts = new Map(judged.map((id): [string, Verdict] => [id, check(id, li
 const ids = Object.keys(library.theorems);
 const input = { version: '0', seed: 1, level: 'default', library, verdicts };
 const whole = reportData({ ...input, ids });
-/** The run of Epoch-GD cannot be lengthened, since its epochs double. The three claims of AL-DSGD share a long derivation. */
+/**
+ * The run of Epoch-GD cannot be lengthened, since its epochs double. The three claims of AL-DSGD share a long
+ * derivation.
+ */
 const named = [...judged, 'gd/pl-linear', 'sgd/epoch-gd-step-decay', 'decentralized/al-dsgd'];
 const entries = theoremEntries({ ...input, ids: [...new Set([...named, ...oneIn(5, ids)])] });
 const entryOf = (id: string) => entries.find((theorem) => theorem.id === id)!;

@@ -2,8 +2,9 @@ import { on, theorem } from 'boundlab';
 import { roundRobinEasgd } from 'boundlab/methods';
 import { isotropicQuadratic } from 'boundlab/scenarios';
 
-// An eigenvalue z of a round solves z = phi(z)^p, with phi(z) = 1 - alpha + alpha^2/(z - 1 + c + alpha). Beyond the limit, phi falls below -1
-// somewhere on z <= -1, to the left of its pole. For every odd p, z - phi(z)^p therefore has a root below -1.
+// An eigenvalue z of a round solves z = phi(z)^p, with phi(z) = 1 - alpha + alpha^2/(z - 1 + c + alpha). Beyond the
+// limit, phi falls below -1 somewhere on z <= -1, to the left of its pole. For every odd p, z - phi(z)^p therefore has
+// a root below -1.
 export default theorem({
   title: 'Round-robin EASGD: stability condition',
   summary:

@@ -2,8 +2,9 @@ import { computation, on, theorem } from 'boundlab';
 import { normalCdf, sum, tabulate } from 'boundlab/math';
 
 /**
- * A linear classifier that can memorize its sample. An input is one of k unit vectors, and its label is 1 with probability p.
- * The weight of an input is a constant times the sign of the sum of its labels. A weight of 0 predicts at random.
+ * A linear classifier that can memorize its sample. An input is one of k unit vectors, and its label is 1 with
+ * probability p. The weight of an input is a constant times the sign of the sum of its labels. A weight of 0 predicts
+ * at random.
  */
 const majorityVotes = computation({
   instance: { p: '[0.5, 1]' },

@@ -4,9 +4,9 @@ import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 
 const noiselessQuadratic = on(quadratic({ spectrum: [1], start: [1] }), noNoise({ sigma2: 0 }), { h: 1 });
 
-// z = x - b*alpha*m, b = beta/(1 - beta), makes plain SGD steps. With R^2 the left side, m has a root mean square of at most
-// R + s, s^2 = sigma2*(1 - beta)/(1 + beta). Descent at z gives R^2 <= start/2 + alpha*L*((R^2 + sigma2)/2 + b*R*(R + s)),
-// and up to the longest step R^2/2 and noise/2 together cover the last term.
+// z = x - b*alpha*m, b = beta/(1 - beta), makes plain SGD steps. With R^2 the left side, m has a root mean square of at
+// most R + s, s^2 = sigma2*(1 - beta)/(1 + beta). Descent at z gives R^2 <= start/2 + alpha*L*((R^2 + sigma2)/2 +
+// b*R*(R + s)), and up to the longest step R^2/2 and noise/2 together cover the last term.
 export default theorem({
   title: 'SGD with momentum, non-convex, without bounded gradients',
   summary:

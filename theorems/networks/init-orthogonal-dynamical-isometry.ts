@@ -12,7 +12,10 @@ function orthonormal(rows: readonly number[][]): number[][] {
   return done;
 }
 
-/** Draws the Jacobian of N layers, scaled by 1/sqrt(p), whose n units are active with probability p, and returns its spread. */
+/**
+ * Draws the Jacobian of N layers, scaled by 1/sqrt(p), whose n units are active with probability p, and returns its
+ * spread.
+ */
 export function drawSpread({ n, N, p }: Record<'n' | 'N' | 'p', number>, random: Stream, orthogonal = true): number {
   const J = tabulate(N, () => {
     const drawn = tabulate(n, () => tabulate(n, () => random.normal() / Math.sqrt(n)));

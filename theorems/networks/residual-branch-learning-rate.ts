@@ -11,7 +11,9 @@ import {
   transpose,
 } from 'boundlab/math';
 
-/** Layers I + a W_l, at a minimum of half the squared distance of their product from a target: there the Hessian is J'J. */
+/**
+ * Layers I + a W_l, at a minimum of half the squared distance of their product from a target: there the Hessian is J'J.
+ */
 const minimum = computation({
   instance: { N: '1..8', d: '1..2', entries: '[-1, 1]^(16 x d)', a: '[0.03, 1]' },
   run({ N, entries, a }) {

@@ -5,10 +5,11 @@ import { gaussian, isotropicQuadratic } from 'boundlab/scenarios';
 const noisyQuadratic = (c: number, T: number) =>
   on(isotropicQuadratic({ curvature: 1, start: [0] }), gaussian({ sigma2: 1 }), { c, T });
 
-// The j-th step from the end is q_j = a*j over h, and P_j = prod_{i<j} (1 - q_i)^2 <= exp(-a*j*(j - 1)) is left of its noise.
-// sum q_j^2*P_j = sum q_j/(2 - q_j)*(P_j - P_{j+1}) is, by parts, at most a/2*(1 + sum P_j) <= a/2 + exp(a/4)*sqrt(pi*a)/4.
-// From below it is at least a/2*sum exp(-a*x^2)*(1 + a*x - a^2*x^3/3 - 2*a^3*x^4/3) - c*exp(-c*T), over x = j - 1/2; later terms are negative.
-// For a <= 1/21 each sum is within its largest term of its integral, the first far nearer: together above sqrt(pi/a)/2 + 0.09.
+// The j-th step from the end is q_j = a*j over h, and P_j = prod_{i<j} (1 - q_i)^2 <= exp(-a*j*(j - 1)) is left of its
+// noise. sum q_j^2*P_j = sum q_j/(2 - q_j)*(P_j - P_{j+1}) is, by parts, at most a/2*(1 + sum P_j) <= a/2 +
+// exp(a/4)*sqrt(pi*a)/4. From below it is at least a/2*sum exp(-a*x^2)*(1 + a*x - a^2*x^3/3 - 2*a^3*x^4/3) -
+// c*exp(-c*T), over x = j - 1/2; later terms are negative. For a <= 1/21 each sum is within its largest term of its
+// integral, the first far nearer: together above sqrt(pi/a)/2 + 0.09.
 export default theorem({
   title: 'Linear decay on a noisy quadratic',
   summary:

@@ -17,8 +17,8 @@ export const plProof = (floor: string, descent: Weights) => ({
 });
 
 /**
- * Minkowski's inequality for a convex loss: if a gradient step adds at most `cost` to the usual potential, and is followed
- * by a shift, then the root of the potential grows by at most that shift.
+ * Minkowski's inequality for a convex loss: if a gradient step adds at most `cost` to the usual potential, and is
+ * followed by a shift, then the root of the potential grows by at most that shift.
  *
  * @param stepOf - Gets the bounds on that root before and after the step.
  */

@@ -3,7 +3,10 @@ import { identityMatrix, outer, product, type Rows, singularValues, tabulate, tr
 
 const spectralNorm = (A: Rows): number => singularValues(A)[0];
 
-/** Any square layers, at a minimum of half the squared distance of their product from a target: there the Hessian is J'J. */
+/**
+ * Any square layers, at a minimum of half the squared distance of their product from a target: there the Hessian is
+ * J'J.
+ */
 const minimum = computation({
   instance: { N: '1..4', d: '1..3', entries: '[-2, 2]^(12 x d)' },
   run({ N, entries }) {

@@ -3,7 +3,10 @@ import { dot, eigenvalues, norm, normalMean, plusRows, pow, rows, transpose } fr
 import { localEntropy } from './shared/localEntropy.js';
 import { wavy, wavyLoss } from './shared/wavyLoss.js';
 
-/** Computes F(0) = -log(E exp(-B f(noise)))/B for Gaussian noise of variance 1/(B gamma), its curvature, and the Moreau envelope. */
+/**
+ * Computes F(0) = -log(E exp(-B f(noise)))/B for Gaussian noise of variance 1/(B gamma), its curvature, and the Moreau
+ * envelope.
+ */
 export const smoothed = computation({
   instance: { d: '1..2', ...wavy, t: '[-0.3, 0.3]^d', q: '[0.05, 0.5]', B: '[0.2, 2]', wide: '0..1' },
   only: { 'curvature, also across a wave': (loss) => wavyLoss(loss).L > Math.max(0.5, loss.c) },

@@ -107,7 +107,9 @@ export function magnitudeMask(layer: Matrix, kept: number): Matrix {
 export const randomMask = (layer: Matrix, kept: number, random: Stream): Matrix =>
   layer.map((row) => row.map(() => Number(random.uniform() < kept)));
 
-/** Returns a classifier with one hidden layer, and its initial weights. It is trained once for all experiments of a run. */
+/**
+ * Returns a classifier with one hidden layer, and its initial weights. It is trained once for all experiments of a run.
+ */
 export function trainedClassifier(width: number, context: ObservationContext): { start: Rows[]; network: Network } {
   const { start, trained } = context.shared(`classifier of width ${width}`, (random) => {
     const start = initialWeights([width], random, context);
@@ -121,7 +123,10 @@ export function trainedClassifier(width: number, context: ObservationContext): {
 export const predictions = (network: Network, images: Matrix): number[] =>
   outputsOf(network.forward(images)).map((logits) => logits.indexOf(Math.max(...logits)));
 
-/** Returns the percentage of the 1,000 test images whose predicted class differs from the given one. Default: their labels. */
+/**
+ * Returns the percentage of the 1,000 test images whose predicted class differs from the given one. Default: their
+ * labels.
+ */
 export function testError(network: Network, context: ObservationContext, expected?: readonly number[]): number {
   const labelOf = (i: number): number => expected?.[i] ?? context.data.labels[FIRST_TEST_IMAGE + i];
   return 100 * mean(predictions(network, testImages(context)).map((label, i) => Number(label !== labelOf(i))));

@@ -5,8 +5,8 @@ const GRID_POINTS = 20_001;
 const REACH = 10;
 
 /**
- * Computes the curvature at 0 by quadrature. It is `gamma - B*gamma^2*variance`, for the density that is proportional to
- * `exp(-B*(f(y) + gamma*y^2/2))`.
+ * Computes the curvature at 0 by quadrature. It is `gamma - B*gamma^2*variance`, for the density that is proportional
+ * to `exp(-B*(f(y) + gamma*y^2/2))`.
  */
 export function localEntropyCurvature(f: (y: number) => number, gamma: number, B: number): number {
   const radius = REACH / Math.sqrt(B * gamma);

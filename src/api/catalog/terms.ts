@@ -48,7 +48,10 @@ export function pairsOf(phrases: readonly Phrase[]): string[] {
   return stems.slice(1).map((word, i) => `${stems[i]}_${word}`);
 }
 
-/** Normalizes the name of a method, and drops a final word such as 'method' or 'optimizer'. Stop words stay, so a question is not a name. */
+/**
+ * Normalizes the name of a method, and drops a final word such as 'method' or 'optimizer'. Stop words stay, so a
+ * question is not a name.
+ */
 export const methodKey = (name: string): string =>
   wordsOf(name)
     .map(stemOf)
@@ -90,7 +93,10 @@ const stemsOf = (text: string): string[] =>
     .filter((word) => !STOP_WORDS.has(word))
     .map(stemOf);
 
-/** Respells words such as 'normalised', 'analyse', 'neighbour' and 'centred'. Queries and indexed texts are treated alike. */
+/**
+ * Respells words such as 'normalised', 'analyse', 'neighbour' and 'centred'. Queries and indexed texts are treated
+ * alike.
+ */
 const americanSpelling = (word: string): string =>
   word
     .replace(/(?<=\w{2}[dlmnrt][iy])s(?=(?:e[ds]?|ers?|ing|ations?|able|ability)$)/, 'z')

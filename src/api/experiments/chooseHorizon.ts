@@ -1,4 +1,7 @@
-/** Adapts a sweep over iterations to the size of the data, and lets its curve end it. See `engines/reproduce/horizon.ts`. */
+/**
+ * Adapts a sweep over iterations to the size of the data, and lets its curve end it. See
+ * `engines/reproduce/horizon.ts`.
+ */
 
 import type { Control } from '../../common/control.js';
 import { FEWEST_POINTS, showsLinearRate, sweepsIterations } from '../../engines/reproduce/definition.js';
@@ -14,7 +17,9 @@ const ENTRIES = 2e8;
 const FEWEST_PASSES = 2;
 /** If an exact average of full gradients leaves a stochastic method fewer iterations, that average is approximated. */
 const FEWEST_STOCHASTIC_STEPS = 1000;
-/** A linear rate is followed for this many iterations, or for as many as the most passes have, up to the second limit. */
+/**
+ * A linear rate is followed for this many iterations, or for as many as the most passes have, up to the second limit.
+ */
 const LONGEST = { usual: 100_000, onData: 2_000_000 };
 /** The iterations on the built-in images. */
 const ON_IMAGES = { exact: 1000, withBatches: 20_000 };

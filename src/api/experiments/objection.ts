@@ -9,7 +9,10 @@ import { originalOf } from '../theoremAt.js';
 /** Evidence against a theorem, which replaces the status of a measured rate. */
 export type Objection = Pick<Reproduction, 'status' | 'reason' | 'counterexample'>;
 
-/** Runs the quick check on a theorem that is not in the handbook. A variant of a method is judged by the displayed claim. */
+/**
+ * Runs the quick check on a theorem that is not in the handbook. A variant of a method is judged by the displayed
+ * claim.
+ */
 export function findObjection(
   loaded: LoadedTheorem,
   { claimIndex, seed }: Reproduction,

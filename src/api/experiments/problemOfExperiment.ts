@@ -1,4 +1,6 @@
-/** Chooses the problem of a changed experiment: the user's, with the parts that it lacks, or else the experiment's own. */
+/**
+ * Chooses the problem of a changed experiment: the user's, with the parts that it lacks, or else the experiment's own.
+ */
 
 import type { Control } from '../../common/control.js';
 import { DefinitionError } from '../../common/errors.js';

@@ -20,7 +20,9 @@ interface OnData {
   readonly data: Omit<NonNullable<Reproduction['data']>, 'approximate'>;
 }
 
-/** Returns undefined if the experiment does not run on data. A claim on generalization runs on the images by default. */
+/**
+ * Returns undefined if the experiment does not run on data. A claim on generalization runs on the images by default.
+ */
 export function chooseData({ curve, own, options }: Subject, control?: Control): OnData | undefined {
   const training = curve.loaded?.theorem.training;
   const isOnImages = training && options.on === undefined && (!own || own.spec.model);

@@ -27,9 +27,9 @@ interface SeriesQuery extends UserTestCase, SimulationOptions {
 }
 
 /**
- * Both sides of a claim along a run, as plain data for a plot. There is one entry for each row to which the claim applies,
- * ordered by the index. If several rows have the same index, the worst is used. Nonpositive and non-finite values are
- * included; a log axis omits them.
+ * Both sides of a claim along a run, as plain data for a plot. There is one entry for each row to which the claim
+ * applies, ordered by the index. If several rows have the same index, the worst is used. Nonpositive and non-finite
+ * values are included; a log axis omits them.
  */
 export interface Series {
   readonly is: string;
@@ -172,7 +172,9 @@ function quantileOf(compared: readonly ComparisonRecord[], allowed: number, runs
   return { ...toRowSummary(compared[compared.length - 1 - allowedFailures]), failures };
 }
 
-/** Chooses the index that distinguishes the most rows, and returns one row position for each of its values, in order. */
+/**
+ * Chooses the index that distinguishes the most rows, and returns one row position for each of its values, in order.
+ */
 function chooseIndex(rows: ByRow<RowSummary>): { index: string; positions: number[] } {
   const applicable = [...rows.keys()].filter((position) => rows[position] !== undefined);
   const valuesOf = (symbol: string): Set<number> => new Set(applicable.map((position) => rows[position]!.at[symbol]));

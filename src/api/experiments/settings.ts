@@ -114,7 +114,9 @@ export function listSettings(request: Request, problem: Problem): string[] {
   return [...new Set([...parameters, ...sequences, ...quantities])];
 }
 
-/** Returns the constants of a problem as the theorem names them. For a finite sum, its L may be that of the components. */
+/**
+ * Returns the constants of a problem as the theorem names them. For a finite sum, its L may be that of the components.
+ */
 export function constantsFor({ loaded }: Curve, { parts }: Pick<Problem, 'parts'>): Record<string, number> {
   return loaded ? allConstants(theoremUnderTest(loaded.id, loaded.theorem, parts.library), parts.instance, 1) : {};
 }

@@ -83,8 +83,9 @@ export interface SimulationTable {
 /**
  * Runs the method on one test case and returns both sides of each claim at each iteration. Nothing is tested.
  *
- * @param options - Without an instance or a scenario, the test case comes from the theorem's experiment. If there is none, the
- * problem is random and the parameters are typical. The same scenario and seed give the same problem for every theorem.
+ * @param options - Without an instance or a scenario, the test case comes from the theorem's experiment. If there is
+ *   none, the problem is random and the parameters are typical. The same scenario and seed give the same problem for
+ *   every theorem.
  * @throws {@link InstanceError} if the test case does not satisfy the theorem's conditions.
  * @example
  * simulateTestCase('gd/pl-linear', { steps: 5 }).rows.map(({ claims }) => claims[0]?.ratio);

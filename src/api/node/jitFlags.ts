@@ -6,8 +6,8 @@ import { setFlagsFromString } from 'node:v8';
 const NO_PRETENURING = '--no-allocation-site-pretenuring';
 
 /**
- * In Node 20 and 22 the other flags make V8 wait four times as long before it optimizes a function, and in Node 20 also inline
- * less. Later versions gain nothing from that.
+ * In Node 20 and 22 the other flags make V8 wait four times as long before it optimizes a function, and in Node 20 also
+ * inline less. Later versions gain nothing from that.
  */
 const FLAGS_BY_V8_VERSION: Readonly<Record<string, readonly string[]>> = {
   '11.3': [

@@ -1,4 +1,6 @@
-/** Builds the problem of training the scenario `non-convex/tanh-network` on a data set. That file derives the constants. */
+/**
+ * Builds the problem of training the scenario `non-convex/tanh-network` on a data set. That file derives the constants.
+ */
 
 import { type Control, reporter } from '../../common/control.js';
 import { InstanceError } from '../../common/errors.js';

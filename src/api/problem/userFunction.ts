@@ -37,7 +37,10 @@ import type { Stream } from '../../numerics/random.js';
 import { library } from '../handbook.js';
 import { oraclesOf } from '../problems.js';
 
-/** Returns the mean loss over some examples and its gradient at w. `rows` may repeat. For the full loss it lists all rows. */
+/**
+ * Returns the mean loss over some examples and its gradient at w. `rows` may repeat. For the full loss it lists all
+ * rows.
+ */
 export type Loss = (w: Float64Array, rows: readonly number[]) => readonly [value: number, gradient: ArrayLike<number>];
 
 /** The options of `Problem.fromFunction`. */

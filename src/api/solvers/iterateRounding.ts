@@ -24,7 +24,9 @@ const maxNorm = (x: Point): number => x.reduce((largest, entry) => Math.max(larg
 export const isFeasible = ({ proximal }: Problem, x: Point): boolean =>
   !proximal || floatField.toNumber(proximal.value(floatField, x.map(floatField.of))) < Infinity;
 
-/** Projects a point onto the feasible set if only rounding has moved it outside. Other points are returned unchanged. */
+/**
+ * Projects a point onto the feasible set if only rounding has moved it outside. Other points are returned unchanged.
+ */
 export function restoreFeasibility(problem: Problem, x: Point, spacing: number): Point {
   if (!x.every(Number.isFinite) || isFeasible(problem, x)) return x;
   const projection = oraclesOf(problem).prox(x, TINY_STEP);

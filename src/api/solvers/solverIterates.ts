@@ -61,8 +61,8 @@ const LONG_RUN = { horizon: 2 ** 17, first: 1024 };
 const SHORTER_RUNS = { count: 12, growth: 1.25 };
 
 /**
- * The iterations of all shorter runs together. After `agreeing` of them have ended at the points of the gradients, those
- * points are used. Otherwise the solver is refused after `most`.
+ * The iterations of all shorter runs together. After `agreeing` of them have ended at the points of the gradients,
+ * those points are used. Otherwise the solver is refused after `most`.
  */
 const REPEATED = { agreeing: 1e5, most: 2e7 };
 

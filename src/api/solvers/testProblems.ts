@@ -53,7 +53,10 @@ export interface TestProblemReference extends ProblemReference {
   readonly set?: Values;
 }
 
-/** A problem that satisfies the hypotheses of a theorem. Its `constants` include the parameters, such as the step size. @experimental */
+/**
+ * A problem that satisfies the hypotheses of a theorem. Its `constants` include the parameters, such as the step size.
+ * @experimental
+ */
 export interface TestProblem extends ProblemDescription {
   /** How it was found: 'worst case at k = 5', 'tight example', 'kappa = 100', 'random' or 'shrunk'. */
   readonly origin: string;
@@ -63,7 +66,10 @@ export interface TestProblem extends ProblemDescription {
   readonly noiseModel?: NamedInstance;
 }
 
-/** The worst-case function changes with the horizon. Together, those of these horizons also expose a method that is slightly slower. */
+/**
+ * The worst-case function changes with the horizon. Together, those of these horizons also expose a method that is
+ * slightly slower.
+ */
 const HORIZONS = [1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 15, 20];
 /** A closer start fills the gaps between the worst cases of consecutive horizons. */
 const START_SCALES = [1, 0.9, 0.8];
@@ -76,9 +82,10 @@ const MAX_CONSTRAINTS = 1000;
 const ATTEMPTS = 5;
 
 /**
- * Returns problems that satisfy the hypotheses of a theorem: functions on which its method attains the worst case of the class
- * after 1 to 20 iterations (if there is a PEP), its tight examples, problems with condition numbers from 1 to 10,000, and random
- * instances of the scenarios. Run your solver on them, and pass its iterates to {@link checkIterate}.
+ * Returns problems that satisfy the hypotheses of a theorem: functions on which its method attains the worst case of
+ * the class after 1 to 20 iterations (if there is a PEP), its tight examples, problems with condition numbers from 1 to
+ * 10,000, and random instances of the scenarios. Run your solver on them, and pass its iterates to
+ * {@link checkIterate}.
  *
  * @experimental
  * @throws {@link InstanceError} if the theorem assumes a network or a compressor.
@@ -236,7 +243,9 @@ const instanceOf = ({ scenario, instance, noiseModel }: TestProblemReference): T
   ...(noiseModel && { noise: noiseModel }),
 });
 
-/** Draws the noise and the parameters that a test case lacks. @throws {@link InstanceError} if none fit its objective. */
+/**
+ * Draws the noise and the parameters that a test case lacks. @throws {@link InstanceError} if none fit its objective.
+ */
 function drawMissingParts(underTest: TheoremUnderTest, { instance, parameters }: TestCase, seed: number): TestCase {
   const fitting = scenarioCombinations(underTest).filter(({ parts }) =>
     parts.some(([, name]) => name === instance.objective?.scenario),
@@ -263,7 +272,9 @@ export function testCaseOn(underTest: TheoremUnderTest, problem: TestProblemRefe
   return rejectUnfit(underTest, () => completeTestCase(underTest, { instance: instanceOf(problem), params: set }, 1));
 }
 
-/** @throws {@link InstanceError} unless the theorem is about a method on an objective function, with or without noise. */
+/**
+ * @throws {@link InstanceError} unless the theorem is about a method on an objective function, with or without noise.
+ */
 export function expectSolverSetting({ id, theorem, library }: TheoremUnderTest): void {
   expectMethod(id, theorem);
   // Its claims may be about variables that a list of iterates does not have.

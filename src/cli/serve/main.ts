@@ -1,4 +1,7 @@
-/** The server as the Python package starts it: `node serve.js CLIENT_PID`. The wheel contains the npm packages that it needs. */
+/**
+ * The server as the Python package starts it: `node serve.js CLIENT_PID`. The wheel contains the npm packages that it
+ * needs.
+ */
 import { setV8Flags } from '../../api/node/jitFlags.js';
 import { serveStandardStreams } from './stdio.js';
 

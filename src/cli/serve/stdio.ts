@@ -12,8 +12,8 @@ export function serveStandardStreams(client: number): Promise<void> {
 }
 
 /**
- * A busy main thread cannot notice that its input was closed, so a second thread polls. A client that was killed but not yet
- * reaped still accepts signals; the change of the parent reveals that case.
+ * A busy main thread cannot notice that its input was closed, so a second thread polls. A client that was killed but
+ * not yet reaped still accepts signals; the change of the parent reveals that case.
  */
 const WATCHDOG = `
 const { client, parent } = require('node:worker_threads').workerData;

@@ -1,4 +1,7 @@
-/** Tests a theorem on one test case at a time, as a fast-check property does, with the rule of `check` for undecided results. */
+/**
+ * Tests a theorem on one test case at a time, as a fast-check property does, with the rule of `check` for undecided
+ * results.
+ */
 
 import { mapWithinBudget, WORK_PER_SECOND, withBudget } from '../../common/work.js';
 import { effortOf } from '../../model/simulation/effort.js';
@@ -11,9 +14,15 @@ import { hasContradiction, isProved, type ProofStage, proofStage } from './proof
 
 /** The budget of one draw. It equals that of all random tests of a quick check. */
 export const DRAW_WORK = 5 * WORK_PER_SECOND;
-/** The largest sample unless it speaks against the claim. A tight bound on the square of a normal variable needs this many runs. */
+/**
+ * The largest sample unless it speaks against the claim. A tight bound on the square of a normal variable needs this
+ * many runs.
+ */
 const RUNS = 16384;
-/** No claim is given up before this many undecided draws. If half of the draws decide, chance causes this about once in 1,000 tests. */
+/**
+ * No claim is given up before this many undecided draws. If half of the draws decide, chance causes this about once in
+ * 1,000 tests.
+ */
 const MIN_UNDECIDED_DRAWS = 30;
 
 type DrawResult = ClaimResult & { readonly claim: number };
@@ -51,7 +60,9 @@ export class DrawTests {
     return withBudget(DRAW_WORK, testAll).value;
   }
 
-  /** Counts the results of a draw, and returns an unproved claim of which too few draws were decided, if there is one. */
+  /**
+   * Counts the results of a draw, and returns an unproved claim of which too few draws were decided, if there is one.
+   */
   count(results: readonly DrawResult[]): { claim: number; reason: string } | undefined {
     for (const result of results.filter(({ claim }) => !this.settled.has(claim))) {
       const { claim, isUnresolved } = result;

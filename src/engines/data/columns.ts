@@ -112,8 +112,9 @@ interface Feature {
 }
 
 /**
- * Builds the matrix of features, with dummy coding for categories. The first level in sorted order is the baseline, because
- * a full set of indicators would add up to the intercept. Without an intercept, the first category keeps all its levels.
+ * Builds the matrix of features, with dummy coding for categories. The first level in sorted order is the baseline,
+ * because a full set of indicators would add up to the intercept. Without an intercept, the first category keeps all
+ * its levels.
  */
 export function encodeColumns(
   where: string,

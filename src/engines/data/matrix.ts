@@ -7,7 +7,10 @@ export interface DataMatrix {
   readonly columns: number;
   /** The stored entries, row after row. */
   readonly values: Float64Array;
-  /** If the matrix is sparse: row i has the entries from `starts[i]` to `starts[i + 1]`, with ascending column `indices`. */
+  /**
+   * If the matrix is sparse: row i has the entries from `starts[i]` to `starts[i + 1]`, with ascending column
+   * `indices`.
+   */
   readonly sparse?: { readonly starts: Int32Array; readonly indices: Int32Array };
 }
 

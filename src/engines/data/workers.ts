@@ -64,8 +64,8 @@ export function certifyWorkers(models: readonly LinearModel[], solution?: Soluti
 }
 
 /**
- * Bounds the squared gradient of a loss without its ridge term. With the row weights p and the slopes s, that gradient is
- * A' diag(p) s, and its square is at most the largest eigenvalue of A' diag(p) A times sum_r p_r s_r^2.
+ * Bounds the squared gradient of a loss without its ridge term. With the row weights p and the slopes s, that gradient
+ * is A' diag(p) s, and its square is at most the largest eigenvalue of A' diag(p) A times sum_r p_r s_r^2.
  */
 function squaredSlope({ loss, weights }: LinearModel, L: number): number {
   return roundUp((L / loss.maxCurvature) * mean([...weights]) * loss.maxSlope ** 2, weights.length);

@@ -20,12 +20,12 @@ export interface ProgramOptions {
 const DEFAULT_TIMEOUT = 120;
 
 /**
- * Wraps an optimizer from another program as the method of a theorem. The program receives gradients, with noise if the theorem
- * assumes it, and returns its weights as the iterate. It starts when the first run needs it.
+ * Wraps an optimizer from another program as the method of a theorem. The program receives gradients, with noise if the
+ * theorem assumes it, and returns its weights as the iterate. It starts when the first run needs it.
  *
  * @experimental
- * @param code - A Python expression, or the command of a program that reads lines such as `start 1 -2`, `set lr 0.1` and
- *   `step 0.3 0.1`.
+ * @param code - A Python expression, or the command of a program that reads lines such as `start 1 -2`, `set lr 0.1`
+ *   and `step 0.3 0.1`.
  * @param settings - A number or a formula for each hyperparameter. The formula for `lr` may depend on k.
  * @throws {@link BoundlabError} if `code` is empty, or a setting would have no effect.
  * @example

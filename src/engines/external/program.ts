@@ -85,8 +85,8 @@ function pythonProgram(expression: string, { python = defaultPython(), ...option
 }
 
 /**
- * Starts a program in any language. It reads lines such as `start 1 -2`, `set lr 0.1` and `step 0.3 0.1` (a gradient), and answers
- * each with its weights.
+ * Starts a program in any language. It reads lines such as `start 1 -2`, `set lr 0.1` and `step 0.3 0.1` (a gradient),
+ * and answers each with its weights.
  *
  * @param command  a shell command
  */

@@ -11,7 +11,9 @@ const NEARLY_TIGHT = 0.9;
 /** The relative accuracy of a comparison with a bound. */
 const ACCURACY = 1e-6;
 
-/** Compares the solver's estimates with the bound of the claim. For a claim `>=`, the worst case is the smallest value. */
+/**
+ * Compares the solver's estimates with the bound of the claim. For a claim `>=`, the worst case is the smallest value.
+ */
 export function verdictOf({
   status,
   least,
@@ -26,7 +28,10 @@ export function verdictOf({
   return isBeyond || (status === 'unbounded' && !relaxationReason) ? 'violated' : 'inconclusive';
 }
 
-/** Decides a claim at one horizon. The solver alone refutes nothing: a run on the worst-case function must violate the bound. */
+/**
+ * Decides a claim at one horizon. The solver alone refutes nothing: a run on the worst-case function must violate the
+ * bound.
+ */
 export function confirmedVerdict(worst: WorstCase): WorstCaseResult['verdict'] {
   if (worst.exactness === 'contradiction') return 'inconclusive';
   const verdict = verdictOf(worst);

@@ -10,7 +10,10 @@ import type { Suspicion } from '../testing/worstCaseStage.js';
 import type { BoxSearch } from './parameterBox.js';
 import type { SolvedWorstCase, WorstCase } from './worstCase.js';
 
-/** Whether the PEP maximizes left - right plus an arbitrary offset, so that its value and bound are not the sides of the claim. */
+/**
+ * Whether the PEP maximizes left - right plus an arbitrary offset, so that its value and bound are not the sides of the
+ * claim.
+ */
 export const isDifference = ({ pep }: SolvedWorstCase): boolean => pep.measuredRight === 'difference';
 
 export function toRecord({ theorem }: TheoremUnderTest, solved: SolvedWorstCase): ExactRecord {

@@ -189,8 +189,9 @@ function declareProblem({ premises, units, polyak }: ReadQuestion, query: WorstC
 }
 
 /**
- * The sample paths of a random method share one PEP, and each adds constraints on the noise of all earlier ones. With this
- * many for each allowed interpolation condition, the remaining paths are not run, since that alone can take minutes.
+ * The sample paths of a random method share one PEP, and each adds constraints on the noise of all earlier ones. With
+ * this many for each allowed interpolation condition, the remaining paths are not run, since that alone can take
+ * minutes.
  */
 const MOST_IMPOSED = 50;
 
@@ -219,7 +220,9 @@ function runSymbolically(
   return question.sides(gramField, run, initialValues);
 }
 
-/** Returns conditions such as |x_0 - x*| <= D. Throws an UnsupportedError if nothing limits the scale of the problem. */
+/**
+ * Returns conditions such as |x_0 - x*| <= D. Throws an UnsupportedError if nothing limits the scale of the problem.
+ */
 function initialConditions({ functions, start }: SymbolicProblem, question: ReadQuestion, goal: Goal): Condition[] {
   const { symbols, usedSymbols, premises, isStartMeasured } = question;
   const conditions = isStartMeasured ? [] : startConditions(usedSymbols, symbols, functions, start);

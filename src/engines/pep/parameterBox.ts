@@ -103,7 +103,10 @@ function drawAt({ [LOWER_KEY]: lower, ...positions }: Positions): Draw {
   return { ...DRAWS[0], ...(lower !== undefined && { lower: LOWER[0] * pow(LOWER[1] / LOWER[0], lower) }), positions };
 }
 
-/** Returns the center and the corners. A corner that a condition excludes is moved toward the center, up to the boundary. */
+/**
+ * Returns the center and the corners. A corner that a condition excludes is moved toward the center, up to the
+ * boundary.
+ */
 function admissibleCorners(
   dimensions: readonly string[],
   solve: (positions: Positions) => BoxPoint | undefined,

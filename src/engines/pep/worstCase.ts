@@ -155,7 +155,9 @@ export function formulateTerms(underTest: TheoremUnderTest, question: WorstCaseQ
   );
 }
 
-/** Solves the programs of all terms. Returns one that is unbounded or unsolved if there is one, and otherwise the worst. */
+/**
+ * Solves the programs of all terms. Returns one that is unbounded or unsolved if there is one, and otherwise the worst.
+ */
 export function worstTerm(
   programs: readonly FormulatedPep[],
   solve: (pep: FormulatedPep) => Solution,

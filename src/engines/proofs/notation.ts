@@ -31,7 +31,9 @@ import type { NamedChange } from './parametrization.js';
 /** Puts parentheses around a formula unless it is a name or a number. */
 export const grouped = (text: string): string => (/^[\p{L}\d_']+$/u.test(text) ? text : `(${text})`);
 
-/** Returns a printer whose text the checker reads back. It renames the index of a sum that is called like the counter. */
+/**
+ * Returns a printer whose text the checker reads back. It renames the index of a sum that is called like the counter.
+ */
 export function printerOf({ rule, symbols }: ProofStatement): (expr: Expr) => string {
   const printer = new TextPrinter(rule.notation);
   const { counter, horizon } = rule.notation;
@@ -108,8 +110,8 @@ interface FactorStyle {
 }
 
 /**
- * Prints a polynomial as a product. In each factor, it collects the powers of the variable that gives the shortest text,
- * so that a sign can be seen: `(1 - rho)^2*(9*rho + 1) - 4*L^2*eta^2*(7*rho + 1)`.
+ * Prints a polynomial as a product. In each factor, it collects the powers of the variable that gives the shortest
+ * text, so that a sign can be seen: `(1 - rho)^2*(9*rho + 1) - 4*L^2*eta^2*(7*rho + 1)`.
  *
  * @param depth - How many variables may be collected within each other.
  */
@@ -304,7 +306,9 @@ export class CoordinateNames {
     return result;
   }
 
-  /** Returns the two sides of the condition that a coordinate is at most a number. The first is its symbol, if possible. */
+  /**
+   * Returns the two sides of the condition that a coordinate is at most a number. The first is its symbol, if possible.
+   */
   boundSides(index: number, bound: Fraction): [string, string] {
     const { value } = this.symbolOf(index)!;
     const [offset, slope, ...higher] = P.coefficientsIn(value.numerator, index).map((numerator) => ({

@@ -1,4 +1,6 @@
-/** Says what each name in a displayed claim stands for. It follows the author's text, since the IR has lost some names. */
+/**
+ * Says what each name in a displayed claim stands for. It follows the author's text, since the IR has lost some names.
+ */
 
 import { ownValue } from '../../common/suggestions.js';
 import type { Expr } from '../../language/ir/nodes.js';

@@ -12,7 +12,10 @@ export interface LabeledData {
   readonly classes: number;
 }
 
-/** Returns the mean loss on the examples with these indices. If `gradient` is given, it is overwritten with the gradient. */
+/**
+ * Returns the mean loss on the examples with these indices. If `gradient` is given, it is overwritten with the
+ * gradient.
+ */
 export type BatchLoss = (x: Float64Array, batch: readonly number[], gradient?: Float64Array) => number;
 
 export interface Classifier {
@@ -121,7 +124,9 @@ export function logisticRegression({ rows, labels, classes }: LabeledData): Clas
   };
 }
 
-/** A network with one layer of tanh units, started at normal weights that give every unit an input of variance about 1. */
+/**
+ * A network with one layer of tanh units, started at normal weights that give every unit an input of variance about 1.
+ */
 export function tanhNetwork({ rows, labels, classes }: LabeledData, width: number, random: Stream): Classifier {
   const d = rows[0].length;
   const offset = width * d;

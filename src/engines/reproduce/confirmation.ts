@@ -1,4 +1,6 @@
-/** Confirms an excess over the bound with the procedure of `check`, after shrinking the test case to an affordable size. */
+/**
+ * Confirms an excess over the bound with the procedure of `check`, after shrinking the test case to an affordable size.
+ */
 import { effortOf, LEVELS } from '../../model/simulation/effort.js';
 import {
   buildSetup,

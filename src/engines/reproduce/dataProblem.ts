@@ -45,8 +45,8 @@ function buildClassifier(data: LabeledData, model: ModelName): { title: string; 
 /**
  * Returns the losses of the single examples as a finite sum, from which each run draws its training set.
  *
- * The facts are certified for logistic regression, as in `certify`. A network does NOT satisfy them. It gets them only so
- * that it is trained with the same parameters, and the caller must not compare it with a bound.
+ * The facts are certified for logistic regression, as in `certify`. A network does NOT satisfy them. It gets them only
+ * so that it is trained with the same parameters, and the caller must not compare it with a bound.
  */
 export function population(data: LabeledData, model: ModelName): ScenarioInstance {
   const byModel = populations.get(data) ?? {};
@@ -87,7 +87,8 @@ function buildPopulation(data: LabeledData, model: ModelName): ScenarioInstance 
  * Returns the problem of training a model on the data: its loss, and its minibatch noise. The loss is nonnegative,
  * so 0 is used instead of f*, and a bound that grows with Delta stays valid.
  *
- * @param needsMinimizer - Adds a ridge term to logistic regression, which may have no minimizer without it, and computes f*.
+ * @param needsMinimizer - Adds a ridge term to logistic regression, which may have no minimizer without it, and
+ *   computes f*.
  */
 export function dataProblem(data: LabeledData, model: ModelName, needsMinimizer = false): DataParts {
   const isLinear = model === 'logistic';
@@ -168,8 +169,9 @@ function fullLoss(classifier: Classifier, n: number): Objective {
 const MARGIN = 1 + 1e-8;
 
 /**
- * The Hessian of the cross-entropy in the logits is at most I/2 (Böhning 1992), and its gradient has norm at most sqrt(2).
- * So L is half the largest eigenvalue of the second moment of the rows, and one example's gradient is at most sqrt(2) |a_i|.
+ * The Hessian of the cross-entropy in the logits is at most I/2 (Böhning 1992), and its gradient has norm at most
+ * sqrt(2). So L is half the largest eigenvalue of the second moment of the rows, and one example's gradient is at most
+ * sqrt(2) |a_i|.
  */
 function certify({ rows }: LabeledData): Constants {
   const moment = Array.from(rows[0], () => new Float64Array(rows[0].length));

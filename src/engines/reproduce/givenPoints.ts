@@ -1,4 +1,6 @@
-/** Joins the runs that were planned on a given problem into an experiment, which is then run and fitted like any other. */
+/**
+ * Joins the runs that were planned on a given problem into an experiment, which is then run and fitted like any other.
+ */
 
 import { soleSymbol, symbolic } from '../../language/ir/formula.js';
 import type { Claim } from '../../model/definitions/claim.js';

@@ -1,9 +1,10 @@
 /**
  * Chooses how long a changed experiment runs. The size of the data limits the horizon, and the measured curve ends it.
  *
- * Local SGD with mini-batches may reach its floor after 100 iterations, under a bound whose own floor hides its fall. So
- * the first run is measured at log-spaced iterations, and stops once it has stayed at its floor, here near k = 800. A run
- * without noise stops at the accuracy of the optimum. That run is part of the result, and the others get its length.
+ * Local SGD with mini-batches may reach its floor after 100 iterations, under a bound whose own floor hides its fall.
+ * So the first run is measured at log-spaced iterations, and stops once it has stayed at its floor, here near k = 800.
+ * A run without noise stops at the accuracy of the optimum. That run is part of the result, and the others get its
+ * length.
  */
 
 import type { Measure } from '../../model/definitions/measure.js';

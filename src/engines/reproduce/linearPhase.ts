@@ -8,8 +8,8 @@
  *     the linear phase   the points before the curve comes within a margin of that level       k <= 51
  *     the factor         from log(error - level), on the later half of the linear phase        0.900
  *
- * The earlier half is left out, because the steep directions of a problem vanish first. The level counts as a floor, and
- * is subtracted, only if the curve has stopped falling there.
+ * The earlier half is left out, because the steep directions of a problem vanish first. The level counts as a floor,
+ * and is subtracted, only if the curve has stopped falling there.
  *
  * Any curve gets a slope in this way. A line even explains 99% of the variance of log(1/k) on [T/2, T], but its slope
  * depends on T. So `isStraight` also compares the slopes on both halves of that range, which differ by a third.

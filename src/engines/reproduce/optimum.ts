@@ -35,14 +35,16 @@ export interface OptimumOptions {
 
 /** The rounding error of an objective value, relative to its size. */
 const VALUE_ROUNDING = 1e-14;
-/** The search ends after this many iterations without a smaller subgradient, or a tenth of all so far if that is more. */
+/**
+ * The search ends after this many iterations without a smaller subgradient, or a tenth of all so far if that is more.
+ */
 const PATIENCE = 200;
 /** An optimum is useless for a figure unless its error is below this fraction of the initial gap. */
 const LEAST_ACCURACY = 1e-4;
 
 /**
- * With a subgradient s of f + h at z, convexity bounds the gap at z by |s| |z - x*|, and strong convexity by |s|^2/(2 mu).
- * The first bound needs a guess of the distance, for which the length of the path from the initial point is taken.
+ * With a subgradient s of f + h at z, convexity bounds the gap at z by |s| |z - x*|, and strong convexity by |s|^2/(2
+ * mu). The first bound needs a guess of the distance, for which the length of the path from the initial point is taken.
  *
  * @returns Undefined if the search does not converge, as for a nonsmooth loss.
  */

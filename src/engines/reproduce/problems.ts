@@ -2,8 +2,8 @@
  * Chooses the problems on which a rate is measured, from the assumptions of a theorem.
  *
  * A rate shows only on a problem that is no easier than the assumptions demand. On a well-conditioned quadratic,
- * gradient descent converges linearly, and the 1/k of the convex bound never appears. So the candidates are ordered from
- * the least structure to the most, and the first that satisfies all assumptions is chosen.
+ * gradient descent converges linearly, and the 1/k of the convex bound never appears. So the candidates are ordered
+ * from the least structure to the most, and the first that satisfies all assumptions is chosen.
  *
  * Most candidates are the scenarios `products/PIECE-FAMILY-TERM`, with f(x) = sum_j c_j*phi(x_j). The piece is phi:
  *

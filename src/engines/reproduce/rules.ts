@@ -30,11 +30,15 @@ const CLEAR_EXCESS = 1.5;
 export const short = (value: number): number => Number(value.toPrecision(3));
 export const inconclusive = (reason: string): Judgment => ({ status: 'inconclusive', reason });
 
-/** The difference of two slopes. It is positive if the first curve rises above the second in the direction of the sweep. */
+/**
+ * The difference of two slopes. It is positive if the first curve rises above the second in the direction of the sweep.
+ */
 export const lagBehind = (points: readonly Point[], slope: number, other: number): number =>
   (slope - other) * Math.sign(points.at(-1)!.x - points[0].x);
 
-/** Returns undefined if the bound holds at all points. An excess counts only if the procedure of `check` confirms it. */
+/**
+ * Returns undefined if the bound holds at all points. An excess counts only if the procedure of `check` confirms it.
+ */
 export function testBound(sweep: Sweep, { points }: Fit): Judgment | undefined {
   if (!hasExplicitBound(sweep.experiment) || sweep.experiment.given?.isEstimated) return undefined;
   const statistic = sweep.statistic();

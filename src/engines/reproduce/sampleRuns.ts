@@ -41,7 +41,9 @@ export interface SampledRuns {
   readonly isRandom: boolean;
 }
 
-/** Half of the iterations suit a logarithmic axis, and half a linear one. All but the last are multiples of the period. */
+/**
+ * Half of the iterations suit a logarithmic axis, and half a linear one. All but the last are multiples of the period.
+ */
 function recordedIterations(T: number, period: number, maxPoints: number): number[] {
   const count = Math.floor(T / period);
   const half = Math.floor(maxPoints / 2);
@@ -109,7 +111,9 @@ function neededMeasures({ underTest, claim, toGap }: RunPlan, shared: SharedMeas
 /** The symbol of the gap next to a claim about the distance. */
 const CONVERTED = '@gap';
 
-/** Progress is also reported after this many iterations, or gradients within one, so that any run can be interrupted. */
+/**
+ * Progress is also reported after this many iterations, or gradients within one, so that any run can be interrupted.
+ */
 const REPORT_EVERY = 4096;
 
 /** Follows the runs of one plan on a given problem: their cost, and some of their iterates. */

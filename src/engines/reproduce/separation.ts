@@ -15,7 +15,9 @@ type Sampling = Pick<SweepOptions, 'runs' | 'seed'>;
 const CLEAR_FACTOR = 1.5;
 /** A mean may be this many standard errors above its bound. */
 const STANDARD_ERRORS = 3;
-/** A statistic that fails is measured once more, with this many times the runs and a seed that is larger by this much. */
+/**
+ * A statistic that fails is measured once more, with this many times the runs and a seed that is larger by this much.
+ */
 const MORE_RUNS = 4;
 const SEED_OFFSET = 2 ** 30;
 

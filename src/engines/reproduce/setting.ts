@@ -16,7 +16,9 @@ import { arbitraryValues } from '../testing/arbitraryChoices.js';
 import { isStepSize } from './definition.js';
 import type { Sweep } from './sweep.js';
 
-/** Rounds to three digits, or to as many as six where that would give 1, which is the excluded limit of many parameters. */
+/**
+ * Rounds to three digits, or to as many as six where that would give 1, which is the excluded limit of many parameters.
+ */
 export function shortValue(value: number): string {
   if (Number.isInteger(value)) return formatNumber(value);
   let digits = 3;

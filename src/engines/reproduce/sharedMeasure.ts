@@ -54,8 +54,8 @@ export const isAbout = (shared: SharedMeasure, theorem: Theorem, claim: Claim): 
 const GAP = LIBRARY_MEASURES.get('gap')!;
 
 /**
- * Returns the exponent p for which an L-smooth function has gap <= L/2 * bound^p, if the measure is the gap and the claim
- * bounds the distance or its square. The square of an expected distance bounds nothing.
+ * Returns the exponent p for which an L-smooth function has gap <= L/2 * bound^p, if the measure is the gap and the
+ * claim bounds the distance or its square. The square of an expected distance bounds nothing.
  */
 export function distanceExponent(shared: SharedMeasure, theorem: Theorem, claim: Claim): number | undefined {
   const symbol = shared.measure === GAP ? builtinMeasure(theorem, claim)?.symbol : undefined;

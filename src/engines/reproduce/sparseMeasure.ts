@@ -8,8 +8,8 @@ import type { Scalar, Vector } from '../../numerics/spaces/space.js';
 const REFRESH = 1.5;
 
 /**
- * Approximates a measure by evaluating the full gradient and loss at the iterate only for log-spaced k, and holding them in between.
- * An average over T iterations then costs about 20 passes over the data instead of T.
+ * Approximates a measure by evaluating the full gradient and loss at the iterate only for log-spaced k, and holding
+ * them in between. An average over T iterations then costs about 20 passes over the data instead of T.
  */
 export function withSparseGradients(measure: Measure): Measure {
   const { title, symbol, dimension, latex } = measure;

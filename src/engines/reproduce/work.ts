@@ -1,4 +1,6 @@
-/** Limits the work of a sweep by a count of gradients. A limit in seconds would make the result depend on the machine. */
+/**
+ * Limits the work of a sweep by a count of gradients. A limit in seconds would make the result depend on the machine.
+ */
 
 import type { Prepared } from '../../model/simulation/prepareRuns.js';
 import { buildSetup, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';

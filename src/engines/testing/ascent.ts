@@ -47,7 +47,8 @@ export function ascend(underTest: TheoremUnderTest, start: TestCase, objective: 
     const direction = gradient.map((slope) => slope / steepest);
     const found = lineSearch(current, direction, step, evaluate);
     if (found) [current, step] = [found.best, found.step];
-    // Next to an unstable point the peak is narrow at every scale, so a failure only shows that the scale was too coarse.
+    // Next to an unstable point the peak is narrow at every scale, so a failure only shows that the scale was too
+    // coarse.
     else if (steepest * difference > MAX_CHANGE * Math.abs(current.value)) step = difference;
     else break;
   }

@@ -105,7 +105,9 @@ function isFarthestRunRounding(runner: TestRunner, claim: Claim, cell: Cell): bo
   return repeated?.isPrecise === true && !repeated.fails;
 }
 
-/** Tests whether single runs that count against the claim do so with more digits too, and whether those were available. */
+/**
+ * Tests whether single runs that count against the claim do so with more digits too, and whether those were available.
+ */
 function repeatAdverseRuns(runner: TestRunner, claim: Claim, cell: Cell) {
   let netVotes = 0;
   let isPrecise = cell.adverse.length > 0;

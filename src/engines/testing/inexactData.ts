@@ -36,7 +36,10 @@ import { CONSTANT_ERROR, EXACT_RESIDUAL, NEGLIGIBLE } from '../../model/simulati
 import type { Scalar } from '../../numerics/spaces/space.js';
 import { instanceScale } from './instanceScale.js';
 
-/** Whether f* is the value at x*, and x* is a fixed point of the proximal gradient step if f is smooth, both to 60 digits. */
+/**
+ * Whether f* is the value at x*, and x* is a fixed point of the proximal gradient step if f is smooth, both to 60
+ * digits.
+ */
 export function hasExactSolution(underTest: TheoremUnderTest, { instance }: TestCase): boolean {
   const { objective, proximal, minimizer, minimum, start, facts } = buildSetup(underTest, instance).problem ?? {};
   const A = preciseField;
@@ -58,8 +61,8 @@ export function hasExactSolution(underTest: TheoremUnderTest, { instance }: Test
 }
 
 /**
- * Repeats a high-precision run with every constant of the scenario moved by its rounding error, in the direction in which it
- * remains valid. Returns a test of whether the excess of a comparison changes by less than a factor of two.
+ * Repeats a high-precision run with every constant of the scenario moved by its rounding error, in the direction in
+ * which it remains valid. Returns a test of whether the excess of a comparison changes by less than a factor of two.
  */
 export function survivesLooserConstants(
   { underTest, seed, effort }: TestRunner,
@@ -112,8 +115,9 @@ function withLooserConstants({ library }: TheoremUnderTest, setup: ProblemSetup)
 }
 
 /**
- * Filters comparisons of one float64 run. A violation is retained if it remains when negligible measures are replaced by zero, and by the
- * largest negligible value, and when arguments within rounding of a jump are moved onto it. Near ties are always retained.
+ * Filters comparisons of one float64 run. A violation is retained if it remains when negligible measures are replaced
+ * by zero, and by the largest negligible value, and when arguments within rounding of a jump are moved onto it. Near
+ * ties are always retained.
  */
 export function survivesUncertainty(
   runner: TestRunner,

@@ -116,7 +116,10 @@ export function attempt<T>(make: () => T | undefined, otherwise?: (error: Error)
   }
 }
 
-/** The same far from the test ranges, where a bound, a function or a subscript that overflows is no error in the theorem. */
+/**
+ * The same far from the test ranges, where a bound, a function or a subscript that overflows is no error in the
+ * theorem.
+ */
 export function attemptFarOut<T>(make: () => T | undefined, otherwise?: (error: Error) => T): T | undefined {
   try {
     return attempt(make, otherwise);

@@ -22,7 +22,8 @@
  * detect even a bias from rounding. So each value of an inequality is shifted in favor of the claim, here by 4e-13.
  *
  * A claim that holds with some probability for all k at once gets one cell, and a run fails if any of its rows does. So
- * does an almost sure limit, which is tested through its `finiteHorizonClaim`, such as P[...] >= 0.9 with the bound 0.1.
+ * does an almost sure limit, which is tested through its `finiteHorizonClaim`, such as P[...] >= 0.9 with the bound
+ * 0.1.
  */
 
 import { DefinitionError } from '../../common/errors.js';
@@ -139,8 +140,8 @@ function differsFromFirstRun(
 }
 
 /**
- * A generalization gap without a declared range is cut off at minus the size of its upper bound. Raising the lowest values
- * can only count against that bound, and an excess stays inconclusive.
+ * A generalization gap without a declared range is cut off at minus the size of its upper bound. Raising the lowest
+ * values can only count against that bound, and an excess stays inconclusive.
  */
 function lowerCutoff(claim: Claim, size: number): number {
   const isGap = claim.is === '<=' && freeSymbols(claim.left).includes(generalizationGap.symbol);
@@ -288,8 +289,8 @@ function meanCell(context: MeanContext, { index, measurements, bound }: MeanRow,
 }
 
 /**
- * Nothing is claimed if a constant is infinite, or if the bound is 0/0. For example, D^2/eta is 0/0 with eta = D/G if the
- * run starts at the minimizer.
+ * Nothing is claimed if a constant is infinite, or if the bound is 0/0. For example, D^2/eta is 0/0 with eta = D/G if
+ * the run starts at the minimizer.
  */
 function isOutsideDomain(claim: Claim, bound: number, constants: Scope, rowValues: Scope): boolean {
   const { toNumber } = floatField;
@@ -298,7 +299,9 @@ function isOutsideDomain(claim: Claim, bound: number, constants: Scope, rowValue
   return Number.isNaN(bound) && freeSymbols(claim.right).some((name) => toNumber(rowValues[name]) === 0);
 }
 
-/** Tests for a bound that cannot fail, or a declared variance that says nothing, as at extreme values of the parameters. */
+/**
+ * Tests for a bound that cannot fail, or a declared variance that says nothing, as at extreme values of the parameters.
+ */
 function hasOverflowed({ is }: Claim, bound: number, samplingBound: SamplingBound): boolean {
   const isTrivial = is !== '=' && bound === (is === '<=' ? Infinity : -Infinity);
   return isTrivial || ('variance' in samplingBound && samplingBound.variance === Infinity);
@@ -337,7 +340,9 @@ function observationAdder(estimate: SampledMean, { is, bound, samplingBound, flo
 /** The number of runs from which the iteration with the least mean is chosen. */
 const PILOT_RUNS = 64;
 
-/** Returns the term of a minimum of expectations in each run, at the iteration whose mean is least in the first runs. */
+/**
+ * Returns the term of a minimum of expectations in each run, at the iteration whose mean is least in the first runs.
+ */
 function termAtLeastMean(
   ensemble: Ensemble,
   { term, first, lag }: NonNullable<ReturnType<typeof leastOf>>,
@@ -362,7 +367,9 @@ function relativeRoundingError({ underTest }: TestRunner, { instance }: TestCase
   return oracle && !oracle.inArithmetic ? ROUNDING.rough : ROUNDING.precise;
 }
 
-/** @throws {@link DefinitionError} if the probability is undefined, and not only by an overflow as in exp(n)*exp(-2*n). */
+/**
+ * @throws {@link DefinitionError} if the probability is undefined, and not only by an overflow as in exp(n)*exp(-2*n).
+ */
 function failureProbability(formula: Expr, scope: Scope, where: string): number {
   const delta = floatValue(formula, scope);
   if (!Number.isNaN(delta)) return delta;

@@ -37,7 +37,9 @@ export function isNeverNegative(
   return new Ranges(constants, theorem, new Map([[COUNTER, iterations]])).of(formula)[0] >= 0;
 }
 
-/** Interval arithmetic that looks into definitions and distributions. The range of an array contains all its entries. */
+/**
+ * Interval arithmetic that looks into definitions and distributions. The range of an array contains all its entries.
+ */
 class Ranges {
   constructor(
     private readonly constants: Readonly<Record<string, unknown>>,

@@ -56,11 +56,16 @@ export type StartingPoint = LabeledTestCase & { readonly scores?: readonly Ratio
 export interface SearchOptions {
   /** The planned work. The current budget of the check may end the search earlier. */
   readonly work: number;
-  /** The test cases to start from. Those without scores use the cache of the given runner, on top of the planned work. */
+  /**
+   * The test cases to start from. Those without scores use the cache of the given runner, on top of the planned work.
+   */
   readonly seen?: readonly StartingPoint[];
   /** The number of this search among several on the same theorem. Each round has its own random numbers. */
   readonly round?: number;
-  /** Restricts the search to every second combination of scenarios. The two halves are independent, so two threads can share them. */
+  /**
+   * Restricts the search to every second combination of scenarios. The two halves are independent, so two threads can
+   * share them.
+   */
   readonly half?: 0 | 1;
   /** Receives the number of test cases so far, at regular intervals. */
   readonly onProgress?: (testCases: number) => void;
@@ -86,8 +91,8 @@ const MAX_COMBINATIONS = 120;
 /** If there are fewer combinations than this, each gets several niches. */
 const MIN_NICHES = 12;
 /**
- * The work for one test case: the run is shortened to a fraction of the budget, or to `least`, and is aborted at a multiple
- * of that. Large data would otherwise use all of the budget.
+ * The work for one test case: the run is shortened to a fraction of the budget, or to `least`, and is aborted at a
+ * multiple of that. Large data would otherwise use all of the budget.
  */
 const ONE_TEST_CASE = { fraction: 0.01, least: 2, abortFactor: 8 };
 /**
@@ -113,7 +118,10 @@ const TIE_TOLERANCE = 1e-9;
 const REJECTION_WORK = { move: 0.2 * WORK_PER_TEST_CASE, draw: WORK_PER_TEST_CASE };
 /** Starting a run takes about as much work as this many iterations. */
 const START_ITERATIONS = 20;
-/** Scenarios that the theorem's conditions have excluded this often, and always, are given up. Each draw builds up to 200 problems. */
+/**
+ * Scenarios that the theorem's conditions have excluded this often, and always, are given up. Each draw builds up to
+ * 200 problems.
+ */
 const MAX_FAILED_DRAWS = 2;
 /** The number of test cases between two progress reports. */
 const PROGRESS_INTERVAL = 100;
@@ -121,7 +129,9 @@ const PROGRESS_INTERVAL = 100;
 /** The fraction of the work for the final gradient ascent, and the number of climbers that it refines. */
 const ASCENT_FRACTION = 0.2;
 const ASCENT_STARTS = 3;
-/** The work of a first ascent, which is part of the exploration. With few variables it often ends the search at once. */
+/**
+ * The work of a first ascent, which is part of the exploration. With few variables it often ends the search at once.
+ */
 const FIRST_ASCENT_FRACTION = 0.04;
 /**
  * A run is lengthened to at most `LENGTHENING` times the longest horizon, as long as four times the steps raise the
@@ -209,7 +219,9 @@ class Search {
   private readonly seed: number;
   private readonly niches: Niche[] = [];
   private readonly climbers: Climber[] = [];
-  /** For each combination of scenarios and range of horizons: the number of failed draws, or -Infinity after a success. */
+  /**
+   * For each combination of scenarios and range of horizons: the number of failed draws, or -Infinity after a success.
+   */
   private readonly failedDraws = new Map<string, number>();
   /** The work to which one test case is shortened. */
   private readonly maxWork: number;

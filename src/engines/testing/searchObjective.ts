@@ -81,7 +81,10 @@ export class SearchObjective {
   readonly open = new Map<number, string>();
   /** The violations that leave a claim open because their test case fails its audit. */
   readonly unaudited = new Map<number, Violation>();
-  /** The largest work of the float64 runs for one claim on the latest test case. It exceeds `limit` if they were aborted. */
+  /**
+   * The largest work of the float64 runs for one claim on the latest test case. It exceeds `limit` if they were
+   * aborted.
+   */
   latestWork = 0;
   private readonly start = workDone();
   private readonly roundings = new Map<number, number>();

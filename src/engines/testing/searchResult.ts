@@ -16,7 +16,9 @@ export interface ClaimSearchResult {
   readonly maxRatio?: number;
   /** The largest ratio at the horizons that are too long for performance estimation (PEP). */
   readonly lateRatio?: number;
-  /** From the unbounded ranges: the smallest and the largest tested value of each symbol, and the undecided test cases. */
+  /**
+   * From the unbounded ranges: the smallest and the largest tested value of each symbol, and the undecided test cases.
+   */
   readonly extents?: ReadonlyMap<string, readonly [number, number]>;
   readonly skipped?: number;
 }

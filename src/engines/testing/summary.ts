@@ -14,7 +14,10 @@ export function worstStage(outcomes: readonly (Outcome | 'holds')[]): StageOutco
   return outcomes.includes('inconclusive') ? 'inconclusive' : 'holds';
 }
 
-/** Returns the worst unexpected outcome of a claim. Without one, a stage that did not pass makes the theorem inconclusive. */
+/**
+ * Returns the worst unexpected outcome of a claim. Without one, a stage that did not pass makes the theorem
+ * inconclusive.
+ */
 export function overall(claims: readonly ClaimVerdict[], stages: readonly StageOutcome[]): Outcome {
   const unexpected = claims.filter(({ verdict, expected }) => verdict !== expected);
   if (unexpected.some(({ verdict }) => verdict === 'violated')) return 'violated';

@@ -206,7 +206,10 @@ function decideSuspects(
 const byDecreasingRatio = (a: ComparisonRecord, b: ComparisonRecord): number =>
   b.comparison.ratio - a.comparison.ratio || 0;
 
-/** Puts the theorem's examples first, and then sorts by the size of the instance, so that the first failure is easy to read. */
+/**
+ * Puts the theorem's examples first, and then sorts by the size of the instance, so that the first failure is easy to
+ * read.
+ */
 function smallestFirst(entries: readonly LabeledTestCase[]): LabeledTestCase[] {
   const sizeOf = (data: unknown): number =>
     typeof data === 'object' && data !== null ? Object.values(data).reduce((sum, item) => sum + sizeOf(item), 0) : 1;

@@ -1,4 +1,6 @@
-/** Rejects assumptions about an oracle that the method never calls, which would make every bound about that oracle hold. */
+/**
+ * Rejects assumptions about an oracle that the method never calls, which would make every bound about that oracle hold.
+ */
 
 import { DefinitionError, UnsupportedError } from '../../common/errors.js';
 import type { Axis } from '../../model/problems/assumption.js';

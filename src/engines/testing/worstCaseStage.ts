@@ -18,8 +18,8 @@ export interface WorstCaseResult {
   readonly worst: readonly ExactRecord[];
   readonly reason?: string;
   /**
-   * Set if the verdict is inconclusive only because the worst case is unknown: the solver did not converge, or the PEP is
-   * a relaxation. An estimate beyond the bound is a sign of a violation.
+   * Set if the verdict is inconclusive only because the worst case is unknown: the solver did not converge, or the PEP
+   * is a relaxation. An estimate beyond the bound is a sign of a violation.
    */
   readonly unresolved?: { readonly hasSignOfViolation: boolean };
   /** A worst-case function that exceeds the bound in the last iteration. Without one, the claim is not refuted. */

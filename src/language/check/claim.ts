@@ -33,9 +33,9 @@ export type ClaimRelation = '<=' | '>=' | '=' | '<=>';
 export const FILTRATIONS: readonly string[] = ['F', 'Fcal'];
 
 /**
- * The condition of a conditional expectation in an update rule: the whole run up to iteration k + `offset`. The claim ends
- * one iteration later, and all terms outside the expectations are known before. `isOnRight` is set if the right side has
- * an expectation.
+ * The condition of a conditional expectation in an update rule: the whole run up to iteration k + `offset`. The claim
+ * ends one iteration later, and all terms outside the expectations are known before. `isOnRight` is set if the right
+ * side has an expectation.
  */
 export type Given = { readonly offset: number; readonly isOnRight: boolean } | 'other';
 
@@ -76,7 +76,8 @@ const FORMS =
 /**
  * @throws {@link FormulaError} if the text is not a claim.
  * @example
- * checkClaim(parseClaim({ text: 'E[f(x) - f*] <= L*D^2/k', where: 'claim' }), scope, prepare).sense.kind; // 'expectation'
+ * const tree = parseClaim({ text: 'E[f(x) - f*] <= L*D^2/k', where: 'claim' });
+ * checkClaim(tree, scope, prepare).sense.kind; // 'expectation'
  */
 export function checkClaim(tree: ClaimNode, scope: Scope, prepare: Prepare): CheckedClaim {
   const { statement, after, when, appended = [] } = tree;
@@ -302,7 +303,9 @@ class ClaimChecker {
     );
   }
 
-  /** `E_k[...]` and `E[... | F_k]` are conditional on the whole past. Another condition may be less, or a later sample. */
+  /**
+   * `E_k[...]` and `E[... | F_k]` are conditional on the whole past. Another condition may be less, or a later sample.
+   */
   private given(claim: Node, sides: readonly Expr[]): Given {
     const expectations = sides.flatMap(expectationsIn);
     const last = lastIterationOf(expectations);

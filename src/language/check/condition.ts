@@ -1,4 +1,6 @@
-/** Checks an assumption that is written as a condition. It holds for all values of the variables that it leaves free. */
+/**
+ * Checks an assumption that is written as a condition. It holds for all values of the variables that it leaves free.
+ */
 
 import { COUNTER, NOW, POINT, reference, SCALAR, variable } from '../ir/build.js';
 import type { Expr, Type, Variable } from '../ir/nodes.js';

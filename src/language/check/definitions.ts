@@ -40,7 +40,10 @@ interface Entry {
 
 const isRule = ({ patterns }: Entry): boolean => patterns.every((pattern) => typeof pattern !== 'number');
 
-/** The definitions of one theorem. They are declared at once, may refer to each other in any order, and are checked on demand. */
+/**
+ * The definitions of one theorem. They are declared at once, may refer to each other in any order, and are checked on
+ * demand.
+ */
 export class Definitions {
   /** The names of the variables and functions, in the order of their rules. */
   readonly names: string[] = [];

@@ -6,7 +6,9 @@ import { contains, isApply, isLiteral, isQuery, squaredNormOf } from '../ir/trav
 import { bareName, type Node, type StatementNode } from '../syntax/ast.js';
 import { fail, spanText } from '../syntax/source.js';
 
-/** Returns the right side of each line `x' = ...` by the name of its variable, or undefined if the lines are not a flow. */
+/**
+ * Returns the right side of each line `x' = ...` by the name of its variable, or undefined if the lines are not a flow.
+ */
 export function flowOf(statements: readonly StatementNode[]): Map<string, Node> | undefined {
   const nameOf = (statement: StatementNode): string | undefined =>
     statement.kind === 'assign' && statement.target.kind === 'prime' ? bareName(statement.target.operand) : undefined;

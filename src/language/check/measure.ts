@@ -74,8 +74,9 @@ export function checkMeasure(
 export const isPointName = (name: string): boolean => /^[xyzuvw]([0-9]|bar|hat|tilde)?$/.test(name);
 
 /**
- * Checks a measure without a method. A variable is taken for a vector if its name is that of a point, if it stands alone
- * between bars, or if it has an iteration or a component. It is a family if it has the subscript of a sum without limits.
+ * Checks a measure without a method. A variable is taken for a vector if its name is that of a point, if it stands
+ * alone between bars, or if it has an iteration or a component. It is a family if it has the subscript of a sum without
+ * limits.
  */
 export function checkMeasureAlone(node: Node): { expr: Expr; iterate: Variable } {
   const all = allNodes(node);

@@ -1,4 +1,6 @@
-/** Checks minima over points: implicit steps, line searches, projections and linear minimization over the feasible set. */
+/**
+ * Checks minima over points: implicit steps, line searches, projections and linear minimization over the feasible set.
+ */
 
 import { apply, literal, oracle, SCALAR, variable } from '../ir/build.js';
 import type { Expr, ExprOf } from '../ir/nodes.js';

@@ -1,4 +1,7 @@
-/** Infers the roles of a theorem's symbols from their use: the objective, the nonsmooth term, the horizon and the first index. */
+/**
+ * Infers the roles of a theorem's symbols from their use: the objective, the nonsmooth term, the horizon and the first
+ * index.
+ */
 
 import { isScalarFunction } from '../ir/functions.js';
 import type { Notation } from '../ir/nodes.js';
@@ -115,7 +118,9 @@ class Roles {
     return starred.length === 1 && !this.syntax.declared.includes(`${starred[0]}*`) ? starred[0] : undefined;
   }
 
-  /** Of two variables with one initial value, either can be the iterate, unless a formula has a quantity such as `gap`. */
+  /**
+   * Of two variables with one initial value, either can be the iterate, unless a formula has a quantity such as `gap`.
+   */
   commonStart(): string | undefined {
     const { method, declared, isMeasure } = this.syntax;
     const names = this.ofFormulas.flatMap((node) =>
@@ -178,7 +183,9 @@ class Roles {
     return proximal.at(-1) ?? only(evaluated);
   }
 
-  /** Tests whether a node is a variable of the method, a minimizer, or a definition such as the average of the iterates. */
+  /**
+   * Tests whether a node is a variable of the method, a minimizer, or a definition such as the average of the iterates.
+   */
   private isPoint(node: Node): boolean {
     return node.kind === 'name' && (this.variables.has(node.name) || node.mark === '*' || node.subscripts.length > 0);
   }
@@ -199,7 +206,10 @@ class Roles {
     return names.findLast((name) => !declared.includes(name) && !this.variables.has(name));
   }
 
-  /** A symbol that nothing declares and that subscripts an iterate is the horizon, or the counter if the method has none. */
+  /**
+   * A symbol that nothing declares and that subscripts an iterate is the horizon, or the counter if the method has
+   * none.
+   */
   timeSymbols(): Partial<Notation> {
     const { counter } = this.counting;
     const horizon = this.given.horizon ?? DEFAULT_NOTATION.horizon;

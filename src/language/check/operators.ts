@@ -44,7 +44,10 @@ export function expectScalar(expr: Expr): Expr {
   return fail(expr.span, `"${text}" is ${describeType(expr.type)}, but a number is needed here`, hint);
 }
 
-/** Tests whether a value can stand for one of another type: a number for a vector, 0 for anything, or I for a square matrix. */
+/**
+ * Tests whether a value can stand for one of another type: a number for a vector, 0 for anything, or I for a square
+ * matrix.
+ */
 const widensTo = (expr: Expr, type: Type): boolean =>
   isLiteral(expr, 0) || (isScalar(expr) && type.kind === 'vector') || (expr.type.kind === 'identity' && isSquare(type));
 

@@ -179,7 +179,10 @@ const dependsOnRun = (expr: Expr, isIndexed = false): boolean =>
       (isIndexed && part.op === 'variable' && part.variable.role === 'definition' && part.args.length > 0),
   );
 
-/** Checks the operand of an E. If nothing defines the i of an `f_i` in it, the expectation is the mean over the components. */
+/**
+ * Checks the operand of an E. If nothing defines the i of an `f_i` in it, the expectation is the mean over the
+ * components.
+ */
 function expectation(operand: Node, sign: Node, scope: Scope): Expr {
   const span = spanning(sign.span, operand.span);
   const variable = allNodes(operand)
@@ -322,7 +325,8 @@ function isIterationAbove(
 ): boolean {
   const value = checkName(base, scope);
   if (!isScalar(value) && !isOneDimensional(value.type)) return true;
-  // A number of the method, as in beta^k, has an exponent, unless it is a point on the line. So has one whose iteration is in its subscript.
+  // A number of the method, as in beta^k, has an exponent, unless it is a point on the line. So has one whose iteration
+  // is in its subscript.
   const hasSubscript = resolveName(base, scope)!.subscripts.length > 0;
   const isNumberOfMethod = (of.role === 'state' || of.role === 'local') && of.type.kind !== 'vector';
   if (isNumberOfMethod || hasSubscript || !isIteration(index)) return false;
@@ -388,7 +392,9 @@ function checkBracket(node: NodeOf<'bracket'>, scope: Scope): Expr[] {
   return [indices.reduce((of, index) => entry(of, index, span), whole)];
 }
 
-/** Checks the weight `W_ij` with which node i averages the vector of node j, and the random `W_{i,j,k}` of iteration k. */
+/**
+ * Checks the weight `W_ij` with which node i averages the vector of node j, and the random `W_{i,j,k}` of iteration k.
+ */
 export function mixingWeight(node: NodeOf<'name'>, scope: Scope): Expr | undefined {
   const { point, isIndexed } = scope.context;
   if (node.name !== 'W' || ![2, 3].includes(node.subscripts.length) || node.mark || !point || isIndexed)

@@ -1,4 +1,6 @@
-/** Rewrites the two kinds of recurrence whose initial value or whose use does not fit the iteration that computes them. */
+/**
+ * Rewrites the two kinds of recurrence whose initial value or whose use does not fit the iteration that computes them.
+ */
 
 import { type Node, nameNode, replaceNodes, type StatementNode } from '../syntax/ast.js';
 import { flattened, offsetOf, offsetsUsed, operandNodes, readTargets, scriptsOf, type Target } from './targets.js';

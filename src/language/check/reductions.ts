@@ -202,7 +202,9 @@ function withoutException(node: NodeOf<'reduce'>, except: Node): Node {
   };
 }
 
-/** Checks `min_{x ∈ {x_0, ..., x_T}} f(x)`. The argmin is then an iterate. Returns undefined if the limits are numbers. */
+/**
+ * Checks `min_{x ∈ {x_0, ..., x_T}} f(x)`. The argmin is then an iterate. Returns undefined if the limits are numbers.
+ */
 function asReductionOverIterates(node: NodeOf<'reduce'>, scope: Scope): Expr | undefined {
   const { operator, binder, body, span } = node;
   const first = binder.lower!.value;

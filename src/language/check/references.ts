@@ -206,7 +206,9 @@ function checkResolved(resolved: Resolved, scope: Scope, span: Span, superscript
   return familyReference(first, suffix === undefined ? own : [literal(suffix, span), ...own], span);
 }
 
-/** Returns the iteration of `x+`, `x-`, `x1` or `x0`. The last is the initial value however the iterations are counted. */
+/**
+ * Returns the iteration of `x+`, `x-`, `x1` or `x0`. The last is the initial value however the iterations are counted.
+ */
 function writtenTime({ mark, suffix }: Resolved, of: Variable, { now, first }: Time): Expr | undefined {
   if (mark) return plus(now, mark === '+' ? 1 : -1);
   return suffix === undefined ? undefined : suffix === 0 ? plus(literal(first), -shiftOf(of)) : literal(suffix);
@@ -299,7 +301,9 @@ export const isSize = (expr: Expr): boolean =>
     ? expr.variable.isInteger === true && expr.variable.role !== 'index'
     : (constantIndex(expr) ?? 0) > 0;
 
-/** Fills the axes of a family in order. Further subscripts select entries, and missing ones make a vector or a matrix. */
+/**
+ * Fills the axes of a family in order. Further subscripts select entries, and missing ones make a vector or a matrix.
+ */
 function familyReference(of: Variable, indices: readonly Expr[], span: Span): Expr {
   if (indices.length >= of.axes.length) {
     const member: Expr = reference(of, indices.slice(0, of.axes.length), span);
@@ -323,11 +327,16 @@ export function isIteration(index: Expr): boolean {
   return base?.op === 'variable' && base.variable.sort === 'iteration';
 }
 
-/** Tests whether an index is computed from a counter of iterations. A variable that merely changes between them is not. */
+/**
+ * Tests whether an index is computed from a counter of iterations. A variable that merely changes between them is not.
+ */
 export const dependsOnIteration = (index: Expr): boolean =>
   index.op === 'variable' ? index.variable.sort === 'iteration' : index.args.some(dependsOnIteration);
 
-/** Returns the position of the subscript that is the iteration, or -1. A numeral is an iteration unless an axis needs it. */
+/**
+ * Returns the position of the subscript that is the iteration, or -1. A numeral is an iteration unless an axis needs
+ * it.
+ */
 function timePosition(indices: readonly Expr[], hasFamily: boolean, hasSingle: boolean, scope: Scope): number {
   const counted = indices.findLastIndex(isIteration);
   if (counted >= 0) return counted;

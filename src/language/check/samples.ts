@@ -50,7 +50,9 @@ export const GRADIENT_NAMES: readonly string[] = ['g', 'ghat', 'gtilde'];
 
 export type Sampling = 'argument' | 'component' | 'noise';
 
-/** @throws {@link FormulaError} if a gradient with a sample, or the line that draws it, has an index without a meaning. */
+/**
+ * @throws {@link FormulaError} if a gradient with a sample, or the line that draws it, has an index without a meaning.
+ */
 export function expectAdmittedSamples(statements: readonly StatementNode[]): void {
   const all = flattened(statements);
   const assigned = all
@@ -91,7 +93,9 @@ export function sequenceKey(node: Node, counter: string): string | undefined {
 /** The name of a stochastic gradient that states which function it estimates. No text has it. */
 export const SAMPLE_ORACLE = '∇f(;ξ)';
 
-/** Returns the stochastic gradient at a point, with the subscripts of its sample. It is that of f, or of a component. */
+/**
+ * Returns the stochastic gradient at a point, with the subscripts of its sample. It is that of f, or of a component.
+ */
 export const sampleNode = (point: Node, span: Span, subscripts: readonly Node[] = [], component?: Node): Node => ({
   kind: 'call',
   callee: nameNode(component || subscripts.length > 0 ? SAMPLE_ORACLE : 'g', span, subscripts),
@@ -233,7 +237,10 @@ export class Samples {
     return sampleNode(replaceNodes(node.args[0], this.rewrite), node.span, this.workerOf(sample), component);
   };
 
-  /** The written indices identify a sample. It is new in each iteration only if it has the counter, or if a line draws it. */
+  /**
+   * The written indices identify a sample. It is new in each iteration only if it has the counter, or if a line draws
+   * it.
+   */
   private expectNewSample(sample: Node): void {
     const { counter } = this.setting;
     const hasCounter = (node: Node): boolean =>
@@ -286,7 +293,9 @@ export class Samples {
       fail(span, `only the objective has stochastic gradients, and ${name} is another function`);
   }
 
-  /** Returns the ξ of `∇f(x, ξ)`, `∇f_i(x, ξ)` and `g(x, ξ)`, or the i_t of `∇f_{i_t}(x)` if it selects nothing else. */
+  /**
+   * Returns the ξ of `∇f(x, ξ)`, `∇f_i(x, ξ)` and `g(x, ξ)`, or the i_t of `∇f_{i_t}(x)` if it selects nothing else.
+   */
   private sampleOf(node: Node): Node | undefined {
     if (!mayHaveSample(node)) return undefined;
     const { callee, args } = node;

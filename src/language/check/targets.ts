@@ -1,4 +1,7 @@
-/** Reads the left sides of an update rule: which symbol counts the iterations, and which variables are kept between them. */
+/**
+ * Reads the left sides of an update rule: which symbol counts the iterations, and which variables are kept between
+ * them.
+ */
 
 import {
   allNodes,
@@ -137,7 +140,8 @@ export function readTargets(statements: readonly StatementNode[], declared?: str
   const counter = declared ?? inferCounter(statements);
   const nodes = statements.flatMap(targetNodes);
   const uses = nodes.map((node) => scriptsOf(node) ?? fail(node.span, 'only a variable can be given a value here'));
-  // A numeral is an initial iteration only for a variable that has other values as well. Otherwise it is part of the name.
+  // A numeral is an initial iteration only for a variable that has other values as well. Otherwise it is part of the
+  // name.
   const changing = new Set(
     uses.flatMap(({ head, scripts }) =>
       scripts.some((script) => offsetOf(script)?.symbol === undefined && offsetOf(script)) ? [] : head.name,

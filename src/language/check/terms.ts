@@ -106,7 +106,8 @@ export class Terms {
 
   /**
    * @param definitions - The equations outside the method.
-   * @param iterate - The sequence that starts at the initial point, even if other initial values would determine its own.
+   * @param iterate - The sequence that starts at the initial point, even if other initial values would determine its
+   *   own.
    */
   constructor(
     method: readonly StatementNode[],
@@ -245,7 +246,9 @@ export class Terms {
     return sequence && this.isRepeated({ sequence, index: index - 1 }) ? 1 + this.repeatsBefore(name, index - 1) : 0;
   }
 
-  /** Returns the w of `z_0 = w_0`, if there is no variable x to keep, and w is the only state without an initial value. */
+  /**
+   * Returns the w of `z_0 = w_0`, if there is no variable x to keep, and w is the only state without an initial value.
+   */
   commonStart(): string | undefined {
     if (this.sequences.some((sequence) => sequence.name === this.iterate && this.isKept(sequence))) return undefined;
     const [open, another] = this.states.filter((state) =>

@@ -1,4 +1,7 @@
-/** Rejects update rules that are well typed but cannot run as written: a value is used before it exists, or is 0 forever. */
+/**
+ * Rejects update rules that are well typed but cannot run as written: a value is used before it exists, or is 0
+ * forever.
+ */
 
 import { COUNTER } from '../ir/build.js';
 import { GenericValues } from '../ir/genericValues.js';

@@ -27,8 +27,8 @@ export const DISTRIBUTIONS = {
 export type NamedDistribution = keyof typeof DISTRIBUTIONS;
 
 /**
- * The sets that only `∈` can choose from: an interval with its two ends, all vectors or matrices of a size, the feasible
- * set, and a ball around 0 with its radius.
+ * The sets that only `∈` can choose from: an interval with its two ends, all vectors or matrices of a size, the
+ * feasible set, and a ball around 0 with its radius.
  */
 export type Domain = 'interval' | 'space' | 'feasible' | 'ball';
 

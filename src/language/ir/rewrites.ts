@@ -1,4 +1,7 @@
-/** Recognizes compound expressions that a problem answers as a whole: implicit steps, line searches and regularized minima. */
+/**
+ * Recognizes compound expressions that a problem answers as a whole: implicit steps, line searches and regularized
+ * minima.
+ */
 
 import { apply, literal, oracle, oracleIndices, reference, variable } from './build.js';
 import type { Expr, ExprOf, Reference, Statement, Variable } from './nodes.js';
@@ -122,7 +125,9 @@ function simpleTerm(expr: Expr, u: Variable): Omit<ObjectiveTerm, 'factor'> | un
   return center && { kind: 'square', of: center };
 }
 
-/** Rewrites `argmin_u (<g, u> + c*h(u) + |u - x|^2/(2*s))` as `prox(c*s*h, x - s*g)`, if the objective has this form. */
+/**
+ * Rewrites `argmin_u (<g, u> + c*h(u) + |u - x|^2/(2*s))` as `prox(c*s*h, x - s*g)`, if the objective has this form.
+ */
 export function asProximalStep({ variable, args: [objective] }: ExprOf<'minimize'>): Expr | undefined {
   const terms = objectiveTerms(objective, variable) ?? [];
   const [square, secondSquare] = terms.filter(({ kind }) => kind === 'square');
@@ -227,7 +232,10 @@ export function inexactGradientOf(statement: Statement): InexactGradient | undef
   };
 }
 
-/** Rewrites products with row vectors and Hessians as inner products and Hessian-vector products, which need no coordinates. */
+/**
+ * Rewrites products with row vectors and Hessians as inner products and Hessian-vector products, which need no
+ * coordinates.
+ */
 export const withoutRows = (expr: Expr): Expr =>
   rewrite(expr, (part) => {
     if (!isApply(part, 'matmul')) return undefined;
@@ -301,7 +309,10 @@ export const withBestIterates = (expr: Expr): Expr =>
 const isBestIteration = (expr: Expr): expr is ExprOf<'reduce'> =>
   expr.op === 'reduce' && expr.by.startsWith('arg') && expr.index.sort === 'iteration';
 
-/** Rewrites the expectation at a uniformly random iteration, such as `E[f(x_τ)]`, as that of the mean over the iterations. */
+/**
+ * Rewrites the expectation at a uniformly random iteration, such as `E[f(x_τ)]`, as that of the mean over the
+ * iterations.
+ */
 export const withRandomIterates = (expr: Expr): Expr =>
   rewrite(expr, (part) => {
     const isMean = part.op === 'statistic' && part.statistic === 'expectation';

@@ -1,4 +1,6 @@
-/** Replaces the sums of an update rule over past iterations, such as that of AdaGrad, by variables that accumulate them. */
+/**
+ * Replaces the sums of an update rule over past iterations, such as that of AdaGrad, by variables that accumulate them.
+ */
 
 import { apply, COUNTER, conditional, literal, NOW, reference, TIME, variable } from './build.js';
 import type { Expr, ExprOf, Statement, Variable } from './nodes.js';

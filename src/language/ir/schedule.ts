@@ -32,7 +32,8 @@ export interface Schedule {
  * `V+ <= V` becomes `V <= V-` from k = 1, and `f(x_T)` becomes `f(x_k)` at k = T.
  *
  * @param parts - The sides and the condition of the claim, without definitions.
- * @param isAnytime - Tests whether the run is the same for every horizon. Then a claim may go beyond it, as x_{T+1} does.
+ * @param isAnytime - Tests whether the run is the same for every horizon. Then a claim may go beyond it, as x_{T+1}
+ *   does.
  * @throws {@link FormulaError} if no iteration has all the values.
  */
 export function scheduleOf(parts: readonly Expr[], isAnytime: () => boolean, leastHorizon = 1): Schedule {
@@ -76,7 +77,9 @@ const usesCounter = (expr: Expr): boolean =>
   isVariable(expr, COUNTER) ||
   (!(expr.op === 'variable' && expr.variable.role === 'schedule') && expr.args.some(usesCounter));
 
-/** Returns the first k at which no sum reaches back before the start, and every mean, minimum and maximum has a term. */
+/**
+ * Returns the first k at which no sum reaches back before the start, and every mean, minimum and maximum has a term.
+ */
 function firstWithTerms(expr: Expr): number {
   // A conditional can treat the first iterations separately.
   const inner = expr.op === 'if' ? 0 : Math.max(0, ...expr.args.map(firstWithTerms));
@@ -93,7 +96,10 @@ function firstWithTerms(expr: Expr): number {
   return Math.max(withValues, nonempty, -(offsetFrom(from, COUNTER) ?? 0));
 }
 
-/** Returns the conditions under which windows such as `sum_{j=k-m}^{k}`, whose length is a parameter, lie within the run. */
+/**
+ * Returns the conditions under which windows such as `sum_{j=k-m}^{k}`, whose length is a parameter, lie within the
+ * run.
+ */
 export function windowConditions(expr: Expr): Expr[] {
   if (expr.op === 'if') return [];
   if (expr.op !== 'reduce') return expr.args.flatMap(windowConditions);

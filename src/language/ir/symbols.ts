@@ -1,6 +1,6 @@
 /**
- * Keeps the user's names apart from the symbols that the engines know. A parameter may be called D or gap: its symbol in
- * the tables of values then has a prime, and its name stays as it is.
+ * Keeps the user's names apart from the symbols that the engines know. A parameter may be called D or gap: its symbol
+ * in the tables of values then has a prime, and its name stays as it is.
  */
 
 import type { Variable } from './nodes.js';

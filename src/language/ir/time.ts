@@ -73,8 +73,9 @@ export const earliestUses = (sum: ExprOf<'reduce'>): { use: Reference; time: Exp
     }));
 
 /**
- * Returns the largest c such that an expression has a definition or a step size of iteration k - c. Its formula could be
- * evaluated before the start, but the sequence has no such term. A conditional may treat the first iterations separately.
+ * Returns the largest c such that an expression has a definition or a step size of iteration k - c. Its formula could
+ * be evaluated before the start, but the sequence has no such term. A conditional may treat the first iterations
+ * separately.
  */
 export function lagOfDefinitions(expr: Expr): number {
   if (expr.op === 'if') return 0;

@@ -66,7 +66,9 @@ const SPECIAL_NAMES: Readonly<Record<string, string>> = { Infinity: '\\infty', e
 
 const isSingleSymbol = (name: string): boolean => name.length === 1 || Object.hasOwn(GREEK, name);
 
-/** Typesets a name with its subscripts: beta1 is \beta_1, lambdaMin is \lambda_{\mathrm{min}}, and a word is upright. */
+/**
+ * Typesets a name with its subscripts: beta1 is \beta_1, lambdaMin is \lambda_{\mathrm{min}}, and a word is upright.
+ */
 export function nameLatex(name: string, subscripts: readonly string[] = []): string {
   if (name.endsWith('*')) return `${nameLatex(name.slice(0, -1), subscripts)}^\\star`;
   const complete = (head: string, ...own: string[]): string =>

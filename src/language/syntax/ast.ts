@@ -7,7 +7,8 @@ import { fail, type Span } from './source.js';
  *
  *     { kind: 'call', callee: { kind: 'name', name: 'g' }, args: [{ kind: 'name', name: 'x' }], isTight: true }
  *
- * Nothing says yet that g is a stochastic gradient, or to which iteration x belongs. The checker turns it into an `Expr`.
+ * Nothing says yet that g is a stochastic gradient, or to which iteration x belongs. The checker turns it into an
+ * `Expr`.
  */
 export type Node = Syntax & { readonly span: Span };
 
@@ -93,7 +94,9 @@ export type BinaryOperator = '+' | '-' | Comparison | 'and' | 'or' | '<=>' | '->
 
 export type Reduction = 'sum' | 'mean' | 'prod' | 'min' | 'max' | 'argmin' | 'argmax' | 'all';
 
-/** An operand of a product, with the operator before it. The operator is '' for juxtaposition and for the first factor. */
+/**
+ * An operand of a product, with the operator before it. The operator is '' for juxtaposition and for the first factor.
+ */
 export interface Factor {
   readonly operator: '' | '*' | '·' | '⊙' | '/' | 'mod';
   readonly operand: Node;
@@ -306,7 +309,10 @@ export const UNNAMED_SAMPLE = "xi'";
 /** The condition of a case "with probability p" is a call of this function. */
 export const COIN = 'with probability';
 
-/** `∇f(x)[i]` is a call of this function on ∇f(x) and i, and so is `∇_i f(x)` in a system. No formula can contain this name. */
+/**
+ * `∇f(x)[i]` is a call of this function on ∇f(x) and i, and so is `∇_i f(x)` in a system. No formula can contain this
+ * name.
+ */
 export const COORDINATE = "coordinate'";
 
 export const isGradientEntry = (node: Node): boolean => node.kind === 'call' && node.callee.name === COORDINATE;

@@ -1,4 +1,6 @@
-/** Reads `a_1 + ... + a_n` and `min{f(x_0), ..., f(x_k)}` as reductions over the subscript in which their terms differ. */
+/**
+ * Reads `a_1 + ... + a_n` and `min{f(x_0), ..., f(x_k)}` as reductions over the subscript in which their terms differ.
+ */
 
 import {
   allNodes,
@@ -13,7 +15,10 @@ import {
 } from './ast.js';
 import { fail, type Span } from './source.js';
 
-/** Returns the pairs of subscripts and superscripts in which two terms differ, or undefined if they differ in anything else. */
+/**
+ * Returns the pairs of subscripts and superscripts in which two terms differ, or undefined if they differ in anything
+ * else.
+ */
 function differences(a: Node, b: Node): [Node, Node][] | undefined {
   if (structureOf(a) === structureOf(b)) return [];
   if (ungrouped(a).kind === 'number') return [[a, b]];

@@ -275,7 +275,10 @@ class Lexer {
     else this.reject('a command', { from, to: this.at });
   }
 
-  /** Returns the position of the brace that closes the group at the current position, or undefined if no group starts here. */
+  /**
+   * Returns the position of the brace that closes the group at the current position, or undefined if no group starts
+   * here.
+   */
   private groupEnd(): number | undefined {
     this.skipSpace();
     if (this.text[this.at] !== '{') return undefined;

@@ -1,8 +1,8 @@
 /**
  * Parses the sets of `eta ∈ (0, 1/L]`, `t ∈ [T]`, `i ∈ {1, ..., n}` and `x ∈ ℝ^d`.
  *
- * `tokens.is(text, n)` looks n tokens ahead, and `tokens.take(text)` consumes the next token if it matches. A script is a
- * subscript or a superscript.
+ * `tokens.is(text, n)` looks n tokens ahead, and `tokens.take(text)` consumes the next token if it matches. A script is
+ * a subscript or a superscript.
  */
 
 import { ownValue } from '../../common/suggestions.js';
@@ -142,7 +142,10 @@ function parseIntegers(parser: ExpressionParser): Extract<SetNode, { kind: 'inte
   return { kind: 'integers', first, ...(rangeEnd(parser, first) ?? fail(first.span, 'expected a range', hint)) };
 }
 
-/** Parses what follows the first member of a range. Returns undefined if no range follows, and no `last` if it is endless. */
+/**
+ * Parses what follows the first member of a range. Returns undefined if no range follows, and no `last` if it is
+ * endless.
+ */
 export function rangeEnd(parser: ExpressionParser, first: Node): { last?: Node } | undefined {
   const { tokens } = parser;
   let lookahead = 0;

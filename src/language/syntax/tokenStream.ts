@@ -33,7 +33,9 @@ const NOT_OPENING = new Set([...")]},;:=>~⟩⌋⌉*/^'⊙_≲!∉", '<=', '>=',
 /** Signs that continue a formula in the next row of an alignment. */
 const CONTINUING = new Set([...'+-*/=<>,;)]', '<=', '>=', '\\end']);
 
-/** The tokens of each text that has been read. Unlike its syntax tree, they do not refer to the field that has the text. */
+/**
+ * The tokens of each text that has been read. Unlike its syntax tree, they do not refer to the field that has the text.
+ */
 const lexed = memoizeByText((): { tokens?: readonly Token[] } => ({}));
 
 /** @throws {@link FormulaError} for a character or command that has no meaning. */

@@ -35,8 +35,8 @@ export type Quantifier<F = Expr> =
       /** The condition of a conditional expectation: the whole run before the last iteration. */
       readonly given?: 'previous-state';
       /**
-       * For `min_j E[a_j] <= b`. The left side is then the mean of `min_j a_j`, which is smaller, so a violation of it is one
-       * of the claim. `term` is a_k, and the minimum at iteration k is over the iterations `first` to k - `lag`.
+       * For `min_j E[a_j] <= b`. The left side is then the mean of `min_j a_j`, which is smaller, so a violation of it
+       * is one of the claim. `term` is a_k, and the minimum at iteration k is over the iterations `first` to k - `lag`.
        */
       readonly least?: {
         readonly term: Expr;
@@ -82,8 +82,8 @@ export const averagedIn = ({
   quantifier.kind === 'in-expectation' && quantifier.isOfBothSides ? [left, right] : [left];
 
 /**
- * Tests for two expectations, or for one of a quantity with either sign and no known range. Samples cannot decide such a
- * claim, since the values that matter may be too rare to show.
+ * Tests for two expectations, or for one of a quantity with either sign and no known range. Samples cannot decide such
+ * a claim, since the values that matter may be too rare to show.
  */
 export function needsExactMeans(claim: Pick<Claim, 'left' | 'right' | 'quantifier'>): boolean {
   const { quantifier: q } = claim;
@@ -105,7 +105,8 @@ export type Relation = '<=' | '>=' | '=' | '<=>';
 
 /**
  * One assertion of a theorem. Its sides are scalar formulas (`language/ir/formula.ts`) of the constants, parameters and
- * measures. `E[gap] <= nu/(gamma + k + 1)` loses its expectation to the quantifier, and nu is replaced by its definition:
+ * measures. `E[gap] <= nu/(gamma + k + 1)` loses its expectation to the quantifier, and nu is replaced by its
+ * definition:
  *
  *     { left: gap, is: '<=', right: max(beta^2*L*sigma2/(2*(beta*mu - 1)), (gamma + 1)*Delta)/(gamma + k + 1),
  *       quantifier: { kind: 'in-expectation' }, expected: 'holds', nonNegative: true }
@@ -116,7 +117,10 @@ export interface Claim {
   readonly notation?: Notation;
   /** The name of the claim in a theorem with several. Unlike its position, it is stable under edits. */
   readonly name?: string;
-  /** The claim as its author wrote it, and the parts it was parsed to. Reports use it as long as the parts are unchanged. */
+  /**
+   * The claim as its author wrote it, and the parts it was parsed to. Reports use it as long as the parts are
+   * unchanged.
+   */
   readonly original?: { readonly text: string } & Pick<Claim, 'left' | 'is' | 'right' | 'when'>;
   readonly left: Expr;
   /** '<=>' compares two conditions. */

@@ -1,5 +1,6 @@
 /**
- * Keeps the parameters of a method in code within their domains. The shrink factor b of a line search has the domain (0, 1):
+ * Keeps the parameters of a method in code within their domains. The shrink factor b of a line search has the domain
+ * (0, 1):
  *
  *     0 < b < 1                     is accepted
  *     b > 0                         is refused when the theorem is read, whatever range the tests draw from

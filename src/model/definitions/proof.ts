@@ -1,4 +1,7 @@
-/** The certificate of a proof by induction: invariants, and the multipliers that establish them. See docs/explanation/proofs.md. */
+/**
+ * The certificate of a proof by induction: invariants, and the multipliers that establish them. See
+ * docs/explanation/proofs.md.
+ */
 
 /** The sum of `matrix[i][j]*<u_i, u_j>` times a nonnegative weight. The search writes these; people need not. */
 export interface Squares {
@@ -49,7 +52,9 @@ export interface ProofCase extends Partial<Induction> {
   readonly history?: number;
   /** Whether the proof uses k <= T. If the theorem has no T, then T is the k of the claim. */
   readonly horizon?: boolean;
-  /** Whether norms are compared as they are, and not by their squares. They can then be added, and have expectations. */
+  /**
+   * Whether norms are compared as they are, and not by their squares. They can then be added, and have expectations.
+   */
   readonly norms?: boolean;
   /** Invariants that need no multipliers: values of vectors, `'x = mean_i x_i'`, and bounds on scalar sequences. */
   readonly state?: readonly string[];
@@ -60,8 +65,8 @@ export interface ProofCase extends Partial<Induction> {
   /** Further invariants by name. A step may use all invariants at k, and the earlier ones at k + 1. */
   readonly lemmas?: Readonly<Record<string, Induction>>;
   /**
-   * Invariants of the method's inner loop by name, in which `round` counts the rounds that are complete. Their `start` and
-   * `step` are about rounds. The steps from k to k + 1 may use them for the end of the loop.
+   * Invariants of the method's inner loop by name, in which `round` counts the rounds that are complete. Their `start`
+   * and `step` are about rounds. The steps from k to k + 1 may use them for the end of the loop.
    */
   readonly loop?: Readonly<Record<string, Induction>>;
   /** Shows the claim at any k from `from` on. The multiplier of `invariant` is 1 by default. */

@@ -15,7 +15,9 @@ export interface Work {
   readonly bibtex: string;
 }
 
-/** A source of a theorem: a work with an optional locator, as in 'drori2014, Theorem 3.1', or a text such as 'folklore'. */
+/**
+ * A source of a theorem: a work with an optional locator, as in 'drori2014, Theorem 3.1', or a text such as 'folklore'.
+ */
 export interface Citation {
   readonly work?: Work;
   readonly key?: string;

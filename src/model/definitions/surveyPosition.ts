@@ -30,8 +30,8 @@ export interface CellClaim extends RowClaim {
    */
   readonly order: string;
   /**
-   * Set if no exponent describes the curve. Under a 'logarithm', both sides are divided by that of the swept variable, and
-   * only the bound is tested. With 'none', the curve must still keep up with the bound.
+   * Set if no exponent describes the curve. Under a 'logarithm', both sides are divided by that of the swept variable,
+   * and only the bound is tested. With 'none', the curve must still keep up with the bound.
    */
   readonly law?: 'logarithm' | 'none';
   /** In a few words, why a cell has a theorem but no curve, such as 'as for SGD'. The note explains it. */

@@ -181,7 +181,8 @@ export const UPPER_CURVATURES: readonly string[] = [
  * Assumptions under which a run from a solution is a limit of runs with D > 0 and Delta > 0. To see this, add a
  * coordinate t with exact oracles, add mu/2*t^2 or a flat Huber function of t to f, and start at a small t.
  *
- * This fails for `sharp`, for conditions that refer to x0, and for those that may leave only constant functions, as `pl`.
+ * This fails for `sharp`, for conditions that refer to x0, and for those that may leave only constant functions, as
+ * `pl`.
  */
 export const ALLOW_MOVING_START: readonly string[] = [
   ...['convex', 'strongly-convex', 'weakly-convex', 'smooth', 'lipschitz', 'minimizer', 'bounded-below'],

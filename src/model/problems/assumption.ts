@@ -46,7 +46,9 @@ export interface Assumption {
     /** Whether it counts something. A counterexample must survive a rounding error in every other constant. */
     readonly isCount?: boolean;
   }[];
-  /** The values of a constant for which the class is defined, such as `{ sigma2: 'sigma2 >= 0' }`. Default: positive. */
+  /**
+   * The values of a constant for which the class is defined, such as `{ sigma2: 'sigma2 >= 0' }`. Default: positive.
+   */
   readonly ranges?: Readonly<Record<string, string>>;
   /** Facts that follow from this one. */
   readonly implies?: readonly Rule[];
@@ -95,11 +97,11 @@ export interface ConditionAssumption extends Omit<Assumption, 'latex' | 'constan
 type AssumptionInCode = Assumption & Required<Pick<Assumption, 'audit'>>;
 
 /**
- * Defines an assumption by an inequality that holds for all x and y. Export it from a theorem file, and refer to it with
- * {@link custom}: its name is that of the export, in kebab case.
+ * Defines an assumption by an inequality that holds for all x and y. Export it from a theorem file, and refer to it
+ * with {@link custom}: its name is that of the export, in kebab case.
  *
- * @param definition - `holds` is the inequality, and `implies` relates it to other assumptions, which decides the scenarios that
- *   test it.
+ * @param definition - `holds` is the inequality, and `implies` relates it to other assumptions, which decides the
+ *   scenarios that test it.
  * @throws {@link BoundlabError} if a field is unknown or the inequality cannot be read.
  * @example
  * assumption({

@@ -1,4 +1,6 @@
-/** Validates the shapes of the arguments of a building block. A short list would otherwise give NaN in some later run. */
+/**
+ * Validates the shapes of the arguments of a building block. A short list would otherwise give NaN in some later run.
+ */
 
 import { DefinitionError } from '../../common/errors.js';
 

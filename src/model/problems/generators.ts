@@ -8,8 +8,8 @@ import { DefinitionError, formatValue, InstanceError } from '../../common/errors
 import type { Stream } from '../../numerics/random.js';
 
 /**
- * Describes the instances of a scenario: plain JSON that can be drawn, validated, perturbed by the search, shrunk and stored.
- * Named sizes let several lists have the same length.
+ * Describes the instances of a scenario: plain JSON that can be drawn, validated, perturbed by the search, shrunk and
+ * stored. Named sizes let several lists have the same length.
  */
 export interface InstanceGenerator<T> {
   /** The structure of the data, from which the interactive page builds its controls. */

@@ -13,7 +13,7 @@ export type { Compressor, FieldFunction, FloatFunction, Network, Noise, Objectiv
  * The problem that a method runs on. The optional fields are defined in `oracles/`. For f(x) = x^2/2 from x_0 = 1,
  * `quadratic({ spectrum: [1], start: [1] })` builds
  *
- *     { dim: 1, start: [1], minimizer: [0], minimum: 0, objective, facts: { 'strongly-convex': [1], smooth: [1], ... } }
+ *     { dim: 1, start: [1], minimizer: [0], minimum: 0, objective, facts: { convex: [], smooth: [1], ... } }
  *
  * `objective` computes f and its gradient. `facts` has the constants of each assumption, here mu = 1 and L = 1.
  */

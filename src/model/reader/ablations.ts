@@ -1,6 +1,6 @@
 /**
- * Reads the field `without` of a theorem. Each entry is an ablation: it drops a hypothesis or changes the method, and the
- * claim must then fail. Its key (`drops`) names the dropped hypotheses.
+ * Reads the field `without` of a theorem. Each entry is an ablation: it drops a hypothesis or changes the method, and
+ * the claim must then fail. Its key (`drops`) names the dropped hypotheses.
  */
 
 import { BoundlabError, DefinitionError } from '../../common/errors.js';
@@ -31,7 +31,9 @@ import { namedSystemOf } from './system/namedSystem.js';
 import { readTestCase } from './testCases.js';
 import { type AblationSpec, type ClaimSpec, type Rules, WITHOUT_FIELDS } from './theoremSpec.js';
 
-/** @param tight - The theorem's test cases. One of them must refute an ablation that has no counterexample of its own. */
+/**
+ * @param tight - The theorem's test cases. One of them must refute an ablation that has no counterexample of its own.
+ */
 export function readAblations(
   context: CheckedTheorem,
   claim: NamedClaim,

@@ -34,7 +34,10 @@ import { checkScalar, definingLines } from './subject.js';
 import { readTestCase } from './testCases.js';
 import { parseHorizons } from './testRanges.js';
 
-/** The parameter has the type `string`, since the union of all keys of the bibliography is too large for an array literal. */
+/**
+ * The parameter has the type `string`, since the union of all keys of the bibliography is too large for an array
+ * literal.
+ */
 const listSources = (source: string | readonly string[] = []): string[] => [source].flat();
 
 export function assemble(
@@ -192,7 +195,9 @@ function checkedFormulas(context: CheckedTheorem): CheckedFormulas {
   };
 }
 
-/** Leaves out counts, such as the n of `finite-sum(n)`: a method uses them by drawing an index, and needs no formula. */
+/**
+ * Leaves out counts, such as the n of `finite-sum(n)`: a method uses them by drawing an index, and needs no formula.
+ */
 const constantsOtherThanCounts = ({ property, symbols }: Requirement): string[] =>
   symbols.filter((_, i) => !assumptions[property]?.constants?.[i]?.isCount);
 

@@ -1,6 +1,6 @@
 /**
- * Everything that is assumed although a theorem does not say it. A default applies only if no hypothesis says otherwise,
- * "Read as" marks it, and a strict theorem may use none. docs/reference/notation.md has the same table.
+ * Everything that is assumed although a theorem does not say it. A default applies only if no hypothesis says
+ * otherwise, "Read as" marks it, and a strict theorem may use none. docs/reference/notation.md has the same table.
  */
 
 import { DefinitionError } from '../../common/errors.js';

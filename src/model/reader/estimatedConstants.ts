@@ -1,4 +1,7 @@
-/** Tests an assumption on a function that a theorem defines, and estimates its constant by a search for the worst points. */
+/**
+ * Tests an assumption on a function that a theorem defines, and estimates its constant by a search for the worst
+ * points.
+ */
 
 import { reference, variable } from '../../language/ir/build.js';
 import type { Expr, Variable } from '../../language/ir/nodes.js';
@@ -108,7 +111,10 @@ class Inequality {
     return lesser - greater - ROUNDING * (this.magnitude + Math.abs(lesser) + Math.abs(greater));
   }
 
-  /** Returns the constant with which both sides are equal. It is NaN unless they are affine in it, and differ by more than rounding. */
+  /**
+   * Returns the constant with which both sides are equal. It is NaN unless they are affine in it, and differ by more
+   * than rounding.
+   */
   root(points: readonly Point[]): number {
     const residualAt = (constant: number): number =>
       this.evaluate(points, constant).reduce((lesser, greater) => lesser - greater);

@@ -204,7 +204,10 @@ export class GivenData implements TheoremSubject {
   valueOn = (formula: Expr, instance: unknown, A: Field, parameters: Readonly<Record<string, Scalar>>): Scalar =>
     this.code(formula, A)(this.evaluation((instance ?? {}) as Instance, A, parameters)) as Scalar;
 
-  /** Returns a hypothesis for `valueOn`. One about random variables is a condition of every claim, and is tested with it. */
+  /**
+   * Returns a hypothesis for `valueOn`. One about random variables is a condition of every claim, and is tested with
+   * it.
+   */
   withoutRandomness = (condition: Expr): Expr => (dependenciesOf(condition).isRandom ? literal(1) : condition);
 
   private isOfInstance(name: string): boolean {

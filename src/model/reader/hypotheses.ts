@@ -79,8 +79,8 @@ export const readRule = (subject: TheoremSubject, range: string | number, where:
 export const parameterNames = ({ rules }: Setting): string[] => [...Object.keys(rules), 'T'];
 
 /**
- * The horizon of claims about one step, which fail early if at all. All histories of a coin flip in each iteration can be
- * enumerated.
+ * The horizon of claims about one step, which fail early if at all. All histories of a coin flip in each iteration can
+ * be enumerated.
  */
 const ONE_STEP_CLAIM_HORIZON = 6;
 

@@ -24,8 +24,8 @@ interface NamedCondition {
 let byKey: ReadonlyMap<string, NamedCondition> | undefined;
 
 /**
- * Returns 'smooth(M)' for '|∇f(x) - ∇f(y)| <= M*|x - y|' in any arrangement, and 'smooth(M)@each' for the same condition on
- * f_i. Any other assumption is returned unchanged.
+ * Returns 'smooth(M)' for '|∇f(x) - ∇f(y)| <= M*|x - y|' in any arrangement, and 'smooth(M)@each' for the same
+ * condition on f_i. Any other assumption is returned unchanged.
  */
 export const namedAssumption = memoizeByText((text): string => {
   if (!isCondition(text)) return text;

@@ -1,4 +1,6 @@
-/** Joins the fields `parameters`, `where` and `when` into one statement, and connects it with the proposals for tests. */
+/**
+ * Joins the fields `parameters`, `where` and `when` into one statement, and connects it with the proposals for tests.
+ */
 
 import { FormulaError } from '../../common/errors.js';
 import { COUNTER, conditional, HORIZON, literal } from '../../language/ir/build.js';

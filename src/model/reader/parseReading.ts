@@ -33,7 +33,8 @@ const RANGE = /^([A-Za-z][\w']*\*?) (in|=) (.*)$/;
  * A method or a computation in code has no text, so the caller must add it.
  *
  * @example
- * parseReading('x_{k + 1} = x_k - ∇f(x_k)/L, for k = 0, 1, ...\nassuming smooth(L)\nf(x_k) <= f(x_0)').assumes; // ['smooth(L)']
+ * const text = 'x_{k + 1} = x_k - ∇f(x_k)/L, for k = 0, 1, ...\nassuming smooth(L)\nf(x_k) <= f(x_0)';
+ * parseReading(text).assumes; // ['smooth(L)']
  */
 export function parseReading(text: string): ReadingFields {
   const lines = unwrap(text).map(withoutMark);

@@ -119,7 +119,10 @@ export function printReading(context: CheckedTheorem, defaults: readonly Default
 
 const isConditional = ({ sense }: CheckedClaim): boolean => sense.kind === 'expectation' && sense.given !== undefined;
 
-/** Says what a symbol of the problem means if a hypothesis restricts it, since `D <= 1` may have been meant to declare it. */
+/**
+ * Says what a symbol of the problem means if a hypothesis restricts it, since `D <= 1` may have been meant to declare
+ * it.
+ */
 function restrictedTexts({ run, numbers: { statement } }: CheckedTheorem): string[] {
   const isRestricted = (symbol: string): boolean =>
     !statement.symbols.has(symbol) &&

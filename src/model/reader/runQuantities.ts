@@ -182,7 +182,9 @@ export class RunQuantities {
     return mapLeaves(formula, (use) => ({ ...use, variable: builtIn, span: expr.span }));
   }
 
-  /** With the user's own function, a quantity of x0 and the function's parameters is a constant that conditions can use. */
+  /**
+   * With the user's own function, a quantity of x0 and the function's parameters is a constant that conditions can use.
+   */
   private startQuantity(expr: Expr): Expr | undefined {
     const { ownFunction, iterate } = this.setting;
     if (!ownFunction || isScalarOperation(expr) || contains(expr, ({ op }) => op === 'oracle' || op === 'statistic'))

@@ -104,7 +104,9 @@ export function definingLines({ names, variables, functions }: Definitions): The
   return Object.fromEntries(names.flatMap((name) => (byName.has(name) ? [[name, byName.get(name)!]] : [])));
 }
 
-/** Rebuilds the left side of an equation from its subscripts: `a_0`, `a_{k+1}`, or `p_{i<=n}` if a size was declared. */
+/**
+ * Rebuilds the left side of an equation from its subscripts: `a_0`, `a_{k+1}`, or `p_{i<=n}` if a size was declared.
+ */
 function definingLine(defined: Variable, { pattern, value }: Equation): DefiningLine {
   const indices = pattern.map((subscript, axis) => {
     if (typeof subscript === 'number') return literal(subscript);

@@ -3,8 +3,8 @@
  *
  * A hypothesis is the range for which the theorem is claimed, and may be unbounded, such as '(0, inf)'. A test range is
  * the bounded part of it that tests draw from. Both are called rules, as is a formula or a set of choices. The horizon
- * T is the number of iterations. A table is a Cartesian power such as '[0, 1]^(n x d)': `item` is the rule of one entry,
- * and `lengths` has n and d.
+ * T is the number of iterations. A table is a Cartesian power such as '[0, 1]^(n x d)': `item` is the rule of one
+ * entry, and `lengths` has n and d.
  */
 
 import { DefinitionError } from '../../common/errors.js';
@@ -103,7 +103,10 @@ function exceedsHorizons(range: Rules[string], hypothesis: Rules[string] | undef
   return low < least || high > most;
 }
 
-/** Whether a test range certainly exceeds a hypothesis. Ends that depend on other symbols are compared when a value is drawn. */
+/**
+ * Whether a test range certainly exceeds a hypothesis. Ends that depend on other symbols are compared when a value is
+ * drawn.
+ */
 function exceeds(range: string, hypothesis: string, where: string): boolean {
   const tested = tableOf(range);
   const claimed = tableOf(hypothesis);
@@ -124,7 +127,9 @@ function exceeds(range: string, hypothesis: string, where: string): boolean {
   return (['low', 'high'] as const).some((end) => excludes(outer, constant(inner[end]), inner.open[end], constant));
 }
 
-/** Whether a rule certainly excludes a value, or the values next to it if `isOpen`. NaN stands for an unknown number. */
+/**
+ * Whether a rule certainly excludes a value, or the values next to it if `isOpen`. NaN stands for an unknown number.
+ */
 function excludes(
   rule: Exclude<ReturnType<typeof ruleOf>, { kind: 'formula' }>,
   value: number,

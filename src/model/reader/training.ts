@@ -17,7 +17,9 @@ import { conditionAssumption, isCondition, type Requirement } from '../problems/
 import { PROBE, REPLACED } from '../simulation/training.js';
 import type { FieldName } from './subject.js';
 
-/** Besides the properties of each loss, these hold for every training set, or are about the population by definition. */
+/**
+ * Besides the properties of each loss, these hold for every training set, or are about the population by definition.
+ */
 const OF_POPULATION = [
   'finite-sum',
   'minimizer',
@@ -112,7 +114,9 @@ function expectAssumptionsOnEachLoss({ assumptions, claims }: Theorem, where: st
   }
 }
 
-/** Tests for a written condition such as f_i(x) <= C. A mean or a sum over the losses would depend on the training set. */
+/**
+ * Tests for a written condition such as f_i(x) <= C. A mean or a sum over the losses would depend on the training set.
+ */
 function isOfOneLoss({ fact, target }: Requirement): boolean {
   if (!isCondition(fact) || target) return false;
   const [{ holds }] = conditionAssumption(fact).holds!;

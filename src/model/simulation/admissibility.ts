@@ -64,7 +64,8 @@ function* undefinedMethodParameters(
     const values = firstIterations.map(compile(formula, floatField));
     if (!values.some(Number.isFinite))
       yield { hypothesis: name, text: `${name} = ${formulaText(formula, theorem.notation)} = ${values[1]}` };
-    // So is a method that takes L itself and divides by it. Any other value outside a domain is an error in the theorem.
+    // So is a method that takes L itself and divides by it. Any other value outside a domain is an error in the
+    // theorem.
     if (floatField.toNumber(values[0]) === 0 && !isInDomain(theorem.method!, name, 0))
       yield { hypothesis: name, text: `${name} = 0, but the method needs ${describeDomain(theorem.method!, name)}` };
     if (!symbols.includes('k')) constants[name] = values[0];

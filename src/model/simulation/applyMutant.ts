@@ -26,7 +26,10 @@ export function changeTheorem(
   return withUsedMeasures(underTest, applyChange(underTest.theorem, change));
 }
 
-/** Reduces a theorem to one claim, whose assumptions become the theorem's. Measures of other claims would only cost time. */
+/**
+ * Reduces a theorem to one claim, whose assumptions become the theorem's. Measures of other claims would only cost
+ * time.
+ */
 export function withOnlyClaim(underTest: TheoremUnderTest, claim: Claim): TheoremUnderTest {
   const assumptions = [...underTest.theorem.assumptions, ...claim.assumes];
   return withUsedMeasures(underTest, { ...underTest.theorem, assumptions, claims: [{ ...claim, assumes: [] }] });

@@ -46,7 +46,10 @@ export function rowIndices(measurements: Measurements, A: Field): Record<string,
   return at;
 }
 
-/** What is compared with the bound if no statistical test is needed: a single run, or an exact expectation or probability. */
+/**
+ * What is compared with the bound if no statistical test is needed: a single run, or an exact expectation or
+ * probability.
+ */
 export type ComparisonMode = 'every-run' | 'expectation' | 'probability';
 
 /**

@@ -21,7 +21,9 @@ export interface FailureEvent {
   readonly pathCount: number;
   /** For each path in the event, the comparison that fails most. */
   readonly failures: ReadonlyMap<number, Comparison>;
-  /** Compares the probability of some paths, by default all in the event, with the probability that the claim allows. */
+  /**
+   * Compares the probability of some paths, by default all in the event, with the probability that the claim allows.
+   */
   compare(paths?: readonly number[]): Comparison;
 }
 

@@ -9,7 +9,9 @@ import { scenarioCombinations } from './scenarioCombinations.js';
 import type { LabeledTestCase } from './testRunner.js';
 import { ruledOut } from './userTestCase.js';
 
-/** The worst smooth convex losses are x and -x. Nonsmooth ones need a long run in which few examples are drawn twice. */
+/**
+ * The worst smooth convex losses are x and -x. Nonsmooth ones need a long run in which few examples are drawn twice.
+ */
 const POPULATIONS = [
   {
     objective: { scenario: 'learning/linear-losses', instance: { examples: [[1], [-1]], L: 1, start: [0] } },

@@ -1,4 +1,7 @@
-/** Reads the hypotheses on the parameters and the horizon of a theorem, which may be wider than the ranges that tests draw from. */
+/**
+ * Reads the hypotheses on the parameters and the horizon of a theorem, which may be wider than the ranges that tests
+ * draw from.
+ */
 
 import { UnsupportedError } from '../../common/errors.js';
 import { extensibleCopy } from '../../common/records.js';

@@ -25,7 +25,9 @@ const withEnds = (weight: number): fc.Arbitrary<number> =>
 
 const POSITIONS = { interior: INTERIOR, integer: withEnds(3), real: withEnds(4) };
 
-/** Returns random positions. Each end of a range of integers has the probability 1/5, and each end of an interval 1/6. */
+/**
+ * Returns random positions. Each end of a range of integers has the probability 1/5, and each end of an interval 1/6.
+ */
 export const positionArbitrary = (kind: keyof typeof POSITIONS): fc.Arbitrary<number> => POSITIONS[kind];
 
 /** Returns the integer at a position, on a logarithmic scale. */

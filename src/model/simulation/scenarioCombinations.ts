@@ -90,7 +90,9 @@ export function supplementaryCombinations(underTest: TheoremUnderTest, seed: num
   });
 }
 
-/** Returns combinations of the theorem's scenarios that also satisfy further assumptions, such as those of one claim. */
+/**
+ * Returns combinations of the theorem's scenarios that also satisfy further assumptions, such as those of one claim.
+ */
 export function combinationsSatisfying(
   underTest: TheoremUnderTest,
   assumptions: readonly Requirement[],

@@ -7,7 +7,9 @@ import { AXES } from '../problems/assumption.js';
 import type { TestCase, TheoremUnderTest } from './prepareTestCase.js';
 import { scenarioNamed } from './registry.js';
 
-/** Yields test cases that differ from a given one in one simplification, the largest first. They may be inadmissible. */
+/**
+ * Yields test cases that differ from a given one in one simplification, the largest first. They may be inadmissible.
+ */
 export function* simplerTestCases({ library, theorem }: TheoremUnderTest, testCase: TestCase): Generator<TestCase> {
   const { instance, parameters } = testCase;
   const { slack, ...tight } = instance;

@@ -7,7 +7,9 @@
 
 // Comparing the two sides of a claim
 
-/** Sides that differ by less than this fraction are too close for float64, which loses about six digits in a long run. */
+/**
+ * Sides that differ by less than this fraction are too close for float64, which loses about six digits in a long run.
+ */
 export const FLOAT_SLACK = 1e-9;
 
 /** Sides that differ by less than this fraction are equal in high precision. It leaves 20 of 60 digits to rounding. */
@@ -22,12 +24,18 @@ export const ROUNDING_MULTIPLE = 1e3;
 /** A given value of a parameter satisfies its definition, such as eta = 1/L, up to this fraction. */
 export const DEFINITION_SLACK = 1e-12;
 
-/** A curve cannot be compared with its bound below this fraction of its largest value, where a minimizer's error dominates. */
+/**
+ * A curve cannot be compared with its bound below this fraction of its largest value, where a minimizer's error
+ * dominates.
+ */
 export const CURVE_RESOLUTION = 1e-12;
 
 // Confirming a counterexample in high precision
 
-/** A true excess is the same in three precisions up to this fraction. One that rounding causes changes by orders of magnitude. */
+/**
+ * A true excess is the same in three precisions up to this fraction. One that rounding causes changes by orders of
+ * magnitude.
+ */
 export const AGREEMENT_TOLERANCE = 1e-6;
 
 /** An excess is rounding if 30 more digits leave less than this fraction of it. */
@@ -42,12 +50,17 @@ export const CONSTANT_ERROR = 1e-14;
 /** A norm below this has lost digits in float64, because its square is below 1e-290. */
 export const UNDERFLOW = 1e-145;
 
-/** mathjs must find the same excess up to this fraction. It rounds in its own way, so this is wider than `AGREEMENT_TOLERANCE`. */
+/**
+ * mathjs must find the same excess up to this fraction. It rounds in its own way, so this is wider than
+ * `AGREEMENT_TOLERANCE`.
+ */
 export const REFERENCE_AGREEMENT = 1e-3;
 
 // Confirming a counterexample that exists in float64 only
 
-/** The relative excess that counts as a violation. Minimizers of real data are a few digits less accurate than float64. */
+/**
+ * The relative excess that counts as a violation. Minimizers of real data are a few digits less accurate than float64.
+ */
 export const FLOAT_MARGIN = 1e-6;
 
 /** The rounding error of a whole run, relative to its largest value. */
@@ -71,10 +84,15 @@ export const STRICT_TOLERANCE = 1e-12;
 /** A measure below this fraction of its earlier values, or of the scale of the problem, may be 0. */
 export const NEGLIGIBLE = 1e-9;
 
-/** A counterexample must survive moving its initial point by this fraction of the problem's size, a few rounding errors. */
+/**
+ * A counterexample must survive moving its initial point by this fraction of the problem's size, a few rounding errors.
+ */
 export const JITTER = 1e-14;
 
-/** A sample mean may exceed its bound by this many rounding errors, because runs that have converged measure nothing else. */
+/**
+ * A sample mean may exceed its bound by this many rounding errors, because runs that have converged measure nothing
+ * else.
+ */
 export const MEAN_ROUNDINGS = 1e3;
 
 // Validating a scenario
@@ -94,7 +112,8 @@ export const CERTIFIED_MARGIN = 1 + 2 ** -40;
 export const ESTIMATE_MARGIN = 1.25;
 
 /**
- * By how much a solver in float32 may differ from a method in each iteration, relative to the iterate and to the step. Momentum
- * carries the rounding error of an iterate on, and Adam's 1 - 0.999 has a relative error of up to 6e-5 in float32.
+ * By how much a solver in float32 may differ from a method in each iteration, relative to the iterate and to the step.
+ * Momentum carries the rounding error of an iterate on, and Adam's 1 - 0.999 has a relative error of up to 6e-5 in
+ * float32.
  */
 export const ITERATE_TOLERANCE = { ofIterate: 8 * 2 ** -23, ofStep: 1e-4 };

@@ -12,8 +12,8 @@ export interface TuningOptions {
   /** The parameters that keep a given value. */
   readonly fixed?: Readonly<Values>;
   /**
-   * Penalizes the distance from the middle of the test ranges. Most bounds are smallest without momentum, delay or local
-   * steps, where the method is plain gradient descent.
+   * Penalizes the distance from the middle of the test ranges. Most bounds are smallest without momentum, delay or
+   * local steps, where the method is plain gradient descent.
    */
   readonly staysTypical?: boolean;
   /** Rounds the free parameters to this many significant digits, so that a printed value is the one that is used. */

@@ -130,8 +130,8 @@ export function auditTestCase(underTest: TheoremUnderTest, { instance }: TestCas
 }
 
 /**
- * Explains why an excess on a test case is not a counterexample, if its audit fails. The excess is then undecided, since
- * the audit itself may be wrong at an extreme instance.
+ * Explains why an excess on a test case is not a counterexample, if its audit fails. The excess is then undecided,
+ * since the audit itself may be wrong at an extreme instance.
  */
 export function describeFailedAudit(underTest: TheoremUnderTest, testCase: TestCase): string | undefined {
   try {

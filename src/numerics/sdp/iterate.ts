@@ -10,7 +10,10 @@ import type { SparseProgram } from './program.js';
 
 /** The result of the iterations. */
 export interface End {
-  /** For `ray`, the homogenizing scalar tau went to zero, so u or y is a direction. `halted` means that `Watch` stopped it. */
+  /**
+   * For `ray`, the homogenizing scalar tau went to zero, so u or y is a direction. `halted` means that `Watch` stopped
+   * it.
+   */
   readonly ended: 'converged' | 'stalled' | 'ray' | 'halted';
   /** u / tau and y / tau, or u and y themselves for a ray. */
   readonly u: Float64Array;

@@ -14,7 +14,10 @@ export function innerProduct(A: Field, x: readonly Scalar[], y: readonly Scalar[
   return sum;
 }
 
-/** Returns matrix operations in the arithmetic `A`, for closed forms that must also be evaluated in high precision. @experimental */
+/**
+ * Returns matrix operations in the arithmetic `A`, for closed forms that must also be evaluated in high precision.
+ * @experimental
+ */
 export function matrices(A: Field) {
   const entrywise =
     (f: (a: Scalar, b: Scalar) => Scalar) =>

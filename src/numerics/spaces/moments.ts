@@ -28,9 +28,14 @@ class Expectation {
 }
 
 export interface MomentsSpace extends Space {
-  /** Adds a new noise vector to x. It has the variance of the space in each coordinate, and is multiplied by `factor`. */
+  /**
+   * Adds a new noise vector to x. It has the variance of the space in each coordinate, and is multiplied by `factor`.
+   */
   addNoise(x: Vector, factor?: Scalar): void;
-  /** Multiplies x by a new random factor with mean 1 and this standard deviation. Each noise vector must be one number times its row. */
+  /**
+   * Multiplies x by a new random factor with mean 1 and this standard deviation. Each noise vector must be one number
+   * times its row.
+   */
   multiplyByNoise(x: Vector, deviation: Scalar): void;
   /** out_i = spectrum_i (x_i - center_i) */
   applyDiagonal(x: Vector, spectrum: readonly Scalar[], center: readonly Scalar[], out: Vector): void;
@@ -40,7 +45,10 @@ export interface MomentsSpace extends Space {
 
 export const parts = (x: Vector): MomentsVector => x as unknown as MomentsVector;
 
-/** Returns the R of a QR decomposition, by Givens rotations. Its d rows have the same sum of outer products as the given ones. */
+/**
+ * Returns the R of a QR decomposition, by Givens rotations. Its d rows have the same sum of outer products as the given
+ * ones.
+ */
 function triangularFactor(A: Field, rows: readonly (readonly Scalar[])[]): Scalar[][] {
   const zero = A.of(0);
   const triangle = rows[0].map(() => rows[0].map(() => zero));

@@ -19,8 +19,8 @@ export type Scalar = { readonly [kind]: 'scalar' };
 /**
  * Arithmetic on {@link Scalar} values, for code that must run both in float64 and in high precision.
  *
- * The step size beta/(gamma + k + 1) at beta = 3, gamma = 2 and k = 4 is `A.div(A.of(3), A.of(7))`. If `A` is `floatField`,
- * that is the number 0.42857142857142855. If it is `preciseField`, it is a decimal with 60 digits.
+ * The step size beta/(gamma + k + 1) at beta = 3, gamma = 2 and k = 4 is `A.div(A.of(3), A.of(7))`. If `A` is
+ * `floatField`, that is the number 0.42857142857142855. If it is `preciseField`, it is a decimal with 60 digits.
  */
 export type Field = Arithmetic<Scalar>;
 
@@ -60,7 +60,10 @@ export interface Scalars {
   kept(first: Scalar): KeptScalar;
 }
 
-/** A real inner product space, with the operations that methods need. They work in place, and only `zeros` allocates a vector. @experimental */
+/**
+ * A real inner product space, with the operations that methods need. They work in place, and only `zeros` allocates a
+ * vector. @experimental
+ */
 export interface Space {
   readonly name: string;
   readonly scalar: Scalars;

@@ -1,8 +1,8 @@
 /** The types of the subset of Plotly's JSON that the figures use. Building a figure therefore does not need Plotly. */
 
 /**
- * A Plotly figure as plain JSON: pass `data` and `layout` to `Plotly.newPlot`, or the figure to {@link toSvg}. The types cover
- * only the attributes that boundlab uses.
+ * A Plotly figure as plain JSON: pass `data` and `layout` to `Plotly.newPlot`, or the figure to {@link toSvg}. The
+ * types cover only the attributes that boundlab uses.
  */
 export interface Figure {
   readonly data: readonly Trace[];

@@ -17,11 +17,16 @@ export interface OrderFigureOptions extends Heading {
 const LARGEST = 1e30;
 
 /**
- * Plots the measured constant of an O(·) claim against each quantity that grows, on logarithmic axes. A true claim is flat along
- * every line. Open markers are beyond the box that was searched globally, and error bars are two standard errors.
+ * Plots the measured constant of an O(·) claim against each quantity that grows, on logarithmic axes. A true claim is
+ * flat along every line. Open markers are beyond the box that was searched globally, and error bars are two standard
+ * errors.
  *
  * @example
- * const rate = theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim: 'gap = O(L*D^2/k)' });
+ * const rate = theorem({
+ *   assumes: ['convex', 'smooth(L)', 'minimizer'],
+ *   method: 'x+ = x - ∇f(x)/L',
+ *   claim: 'gap = O(L*D^2/k)',
+ * });
  * orderFigure(check(rate, { quick: true }).order!);
  */
 export function orderFigure({ profiles }: OrderResult, options: OrderFigureOptions = {}): Figure {

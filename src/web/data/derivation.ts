@@ -1,6 +1,6 @@
 /**
- * Typesets the derivation of a bound of ours. It is the text of the claim's `provenance.derived`, followed by each section
- * of docs/explanation to which that text, or one of those sections, refers. The sections keep their order.
+ * Typesets the derivation of a bound of ours. It is the text of the claim's `provenance.derived`, followed by each
+ * section of docs/explanation to which that text, or one of those sections, refers. The sections keep their order.
  */
 
 import { escaped } from '../../common/escaped.js';

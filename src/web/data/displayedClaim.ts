@@ -90,7 +90,10 @@ const isName = (target: Expr): boolean => target.op === 'variable' && indicesOf(
 const isPlain = (lines: readonly DefiningLine[] = []): boolean =>
   lines.length === 1 && isName(lines[0].target) && lines[0].value.op !== 'draw';
 
-/** Counts how often the sides of a claim and their definitions use each symbol, and finds the definitions that must keep their name. */
+/**
+ * Counts how often the sides of a claim and their definitions use each symbol, and finds the definitions that must keep
+ * their name.
+ */
 function countUses(sides: readonly Expr[], theorem: Theorem): { counts: Map<string, number>; retained: Set<string> } {
   const { definitions, symbolInfo, parameters } = theorem;
   const counts = new Map<string, number>();
@@ -105,7 +108,10 @@ function countUses(sides: readonly Expr[], theorem: Theorem): { counts: Map<stri
     if (counts.get(name) === 1)
       for (const { value } of ownValue(definitions, name) ?? []) visit(value, theorem.kind === 'data', false);
   };
-  /** @param isNested - Whether the expression is about vectors or data, where only described symbols need an explanation. */
+  /**
+   * @param isNested - Whether the expression is about vectors or data, where only described symbols need an
+   *   explanation.
+   */
   const visit = (expr: Expr, isNested: boolean, isDenominator: boolean): void => {
     if (expr.op === 'variable' && expr.variable.expression) visit(expr.variable.expression, true, false);
     const name = symbolOf(expr);

@@ -12,7 +12,10 @@ const LONG_RUN = 40;
 /** If the epochs of a method double in length, 40 of them would never end. */
 const MAX_WORK = 2 * WORK_PER_SECOND;
 
-/** Returns the test case with a longer horizon, if its hypotheses allow that and the further iterations move within the bound. */
+/**
+ * Returns the test case with a longer horizon, if its hypotheses allow that and the further iterations move within the
+ * bound.
+ */
 export function withLongerRun(underTest: TheoremUnderTest, testCase: TestCase, claim: number, seed: number): TestCase {
   const { id, theorem, library } = underTest;
   const { instance, parameters } = testCase;

@@ -1,4 +1,6 @@
-/** Typesets a proof when its page is opened. That takes as long as checking it, which is too long for a whole report. */
+/**
+ * Typesets a proof when its page is opened. That takes as long as checking it, which is too long for a whole report.
+ */
 
 import { mathml } from '../../common/mathml.js';
 import type { Line } from '../../engines/proofs/print/formulas.js';

@@ -10,7 +10,10 @@ import { shellLine } from '../../../src/cli/cluster/job.js';
 import { formatRanges } from '../../../src/cli/cluster/slurm.js';
 import { CHEAP_THEOREM, type Ended, emptyFolder, MAIN } from '../boundlab.js';
 
-/** A fake sbatch that runs the script, or each task of its array, immediately. `npm run test:external -- slurm` uses a real Slurm. */
+/**
+ * A fake sbatch that runs the script, or each task of its array, immediately. `npm run test:external -- slurm` uses a
+ * real Slurm.
+ */
 const SBATCH = `
 script=$(cat)
 option() { sed -n "s/^#SBATCH --$1=//p" <<< "$script"; }

@@ -1,4 +1,6 @@
-/** Tests the exit status of `prove`, the proof files of `prove --certify`, their verification, and `prove --best-rate`. */
+/**
+ * Tests the exit status of `prove`, the proof files of `prove --certify`, their verification, and `prove --best-rate`.
+ */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

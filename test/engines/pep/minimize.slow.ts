@@ -8,7 +8,9 @@ import { stated } from '../../support/stated.js';
 const handbook = (id: string) => theoremUnderTest(id, library.theorems[id], library);
 const allSteps = handbook('gd/convex-exact-all-steps');
 
-/** The step at which both branches of the worst case are equal, 1/(2 N h + 1) = (1 - h)^(2 N), by bisection on (1, 2). */
+/**
+ * The step at which both branches of the worst case are equal, 1/(2 N h + 1) = (1 - h)^(2 N), by bisection on (1, 2).
+ */
 function balanced(N: number): number {
   let low = 1;
   let high = 2;

@@ -9,8 +9,9 @@ interface Splitting {
 }
 
 /**
- * Ryu et al.: the contraction factor for a mu-strongly monotone A and a beta-cocoercive B, in units where eta = 1. In four
- * regions it is that of a line, where A and B are multiples of the identity, 0 or infinite; in the fifth that of a plane.
+ * Ryu et al.: the contraction factor for a mu-strongly monotone A and a beta-cocoercive B, in units where eta = 1. In
+ * four regions it is that of a line, where A and B are multiples of the identity, 0 or infinite; in the fifth that of a
+ * plane.
  */
 const REGIONS = {
   'A infinite, B = 0': ({ theta }) => Math.abs(1 - theta),

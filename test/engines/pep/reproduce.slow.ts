@@ -73,7 +73,8 @@ describe('a bound that is approached, not attained', () => {
     claim: 'E[(w + 1/n)*gap + L/2*distSquared] <= w*gap0 + L/2*distSquared0 when k == 1',
   });
 
-  // By ever flatter functions; so no dual point lies in the interior, and certificates come to a few in ten thousand only.
+  // By ever flatter functions; so no dual point lies in the interior, and certificates come to a few in ten thousand
+  // only.
   it.each([2, 3].flatMap((n) => [1 - 2 / n, 1, 5].map((w) => ({ n, w }))))(
     'is the worst case of the potential of random coordinate descent: %j',
     (symbols) => {

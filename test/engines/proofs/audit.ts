@@ -1,4 +1,6 @@
-/** Attacks a rule of the checker with false theorems, each with the proof that a careless version of the rule accepts. */
+/**
+ * Attacks a rule of the checker with false theorems, each with the proof that a careless version of the rule accepts.
+ */
 
 import { expect, it } from 'vitest';
 import { type Spec, verdict } from './verdicts.js';

@@ -63,7 +63,10 @@ function isRefuted(runner: TestRunner, ablation: Ablation): boolean {
 
 const POSITIVE = theorem({ where: ['c > 0'], claim: 'c >= 0' }).parameters.c;
 
-/** States an ablation as a theorem. The tests only run it on a problem that lacks a hypothesis, but the prover must lose it. */
+/**
+ * States an ablation as a theorem. The tests only run it on a problem that lacks a hypothesis, but the prover must lose
+ * it.
+ */
 function ablated(original: Theorem, { method, with: formulas, ...ablation }: Ablation): Theorem {
   const names = splitList(ablation.drops).map((name) => name.split(/[(@]/)[0].trim());
   const base = method ? withMethodOf(original, ablation.why, formulas) : original;
@@ -79,7 +82,9 @@ function ablated(original: Theorem, { method, with: formulas, ...ablation }: Abl
   return { ...variant, coupledRuns: runCoupler(variant) };
 }
 
-/** Reads a theorem again with the method of an ablation, so that the proof's formulas refer to that method's variables. */
+/**
+ * Reads a theorem again with the method of an ablation, so that the proof's formulas refer to that method's variables.
+ */
 function withMethodOf(original: Theorem, why: string, formulas: Ablation['with'] = {}): Theorem {
   const spec = specOf(original)!;
   const claims = Object.entries(spec.claims ?? {}) as [string, ClaimSpec<Rules>][];

@@ -1,4 +1,6 @@
-/** Tests that a printed proof states its hypotheses, and that its steps add up when they are read back from the LaTeX. */
+/**
+ * Tests that a printed proof states its hypotheses, and that its steps add up when they are read back from the LaTeX.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { casesOf, goalsOf } from '../../../src/engines/proofs/checker/check.js';

@@ -1,4 +1,6 @@
-/** Compares the trusted base that docs/explanation/proofs.md lists with the files of the checker and with their length. */
+/**
+ * Compares the trusted base that docs/explanation/proofs.md lists with the files of the checker and with their length.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { expect, it } from 'vitest';

@@ -1,4 +1,6 @@
-/** Tests the fit of a linear rate on generated curves with a known factor, floor and noise, and the factor of a formula. */
+/**
+ * Tests the fit of a linear rate on generated curves with a known factor, floor and noise, and the factor of a formula.
+ */
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

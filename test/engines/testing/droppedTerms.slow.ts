@@ -1,5 +1,6 @@
 /**
- * Drops each outermost term of the survey's update rules, and lists the variants whose long runs stay within all bounds.
+ * Drops each outermost term of the survey's update rules, and lists the variants whose long runs stay within all
+ * bounds.
  *
  * A survivor may be a true theorem, so the list is no score. A new survivor means that the long runs have lost power.
  */

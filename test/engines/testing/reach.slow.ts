@@ -1,4 +1,6 @@
-/** False claims that fail only at the end of a range, or at long horizons, high dimensions or large condition numbers. */
+/**
+ * False claims that fail only at the end of a range, or at long horizons, high dimensions or large condition numbers.
+ */
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { stated, type TestText } from '../../support/stated.js';
@@ -67,7 +69,9 @@ const FALSE_CLAIMS: Readonly<Record<string, TestText>> = {
   },
 };
 
-/** Further claims of two hard kinds, for the release suite: two scales must be large together, or the start is unstable. */
+/**
+ * Further claims of two hard kinds, for the release suite: two scales must be large together, or the start is unstable.
+ */
 const RELEASE_CLAIMS: Readonly<Record<string, TestText>> = {
   'a PL rate that fails only for large condition numbers and long runs': {
     assumes: ['pl(mu)', 'smooth(L)', 'minimizer'],

@@ -1,4 +1,6 @@
-/** Checks that an update rule either produces the iterates that are computed by hand here, or is rejected with a hint. */
+/**
+ * Checks that an update rule either produces the iterates that are computed by hand here, or is rejected with a hint.
+ */
 
 import { on, theorem } from 'boundlab';
 import { quadratic, tiltedQuadratics } from 'boundlab/scenarios';

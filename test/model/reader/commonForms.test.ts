@@ -1,4 +1,6 @@
-/** Tests how lists of assumptions, averages, initial parameters and recursions of numbers are read, and what is refused. */
+/**
+ * Tests how lists of assumptions, averages, initial parameters and recursions of numbers are read, and what is refused.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { roundTripChanges } from '../../support/roundTrip.js';

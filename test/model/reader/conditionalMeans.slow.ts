@@ -1,4 +1,7 @@
-/** Tests conditional expectations and the scope of claims: their values against closed forms, their readings and their errors. */
+/**
+ * Tests conditional expectations and the scope of claims: their values against closed forms, their readings and their
+ * errors.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { compile } from '../../../src/language/ir/formula.js';

@@ -68,7 +68,10 @@ it('notices a change in each field of each kind of syntax', () => {
   expect(all.flatMap(([original, ...changed]) => changed.filter((text) => read(text) === read(original)))).toEqual([]);
 });
 
-/** Each returns the entries of `where` for a changed assumption. generatedChanges.slow.ts changes its symbols and its range. */
+/**
+ * Each returns the entries of `where` for a changed assumption. generatedChanges.slow.ts changes its symbols and its
+ * range.
+ */
 const CHANGES: Readonly<Record<string, (formula: string, constant?: string) => string[]>> = {
   'as an equation': (formula) => [formula.replace(/[<>]=/, '=')],
   strictly: (formula) => [formula.replace(/([<>])=/, '$1')],

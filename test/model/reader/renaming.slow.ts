@@ -1,4 +1,6 @@
-/** Tests that a statement's reading depends neither on its names, nor on the order and the spelling of its hypotheses. */
+/**
+ * Tests that a statement's reading depends neither on its names, nor on the order and the spelling of its hypotheses.
+ */
 
 import { expect, it } from 'vitest';
 import { BoundlabError } from '../../../src/common/errors.js';

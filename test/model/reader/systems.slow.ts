@@ -1,4 +1,7 @@
-/** Tests methods that are systems of indexed equations: their values against plain loops, their readings and their errors. */
+/**
+ * Tests methods that are systems of indexed equations: their values against plain loops, their readings and their
+ * errors.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { BoundlabError } from '../../../src/common/errors.js';

@@ -122,7 +122,8 @@ describe('the bracket', () => {
     }
   });
 
-  // A polynomial with double roots, plus 1, is at least 1: as a sum of squares, of which no multiple is in the interior.
+  // A polynomial with double roots, plus 1, is at least 1: as a sum of squares, of which no multiple is in the
+  // interior.
   it.each([[[0.9, 1, 1.1]], [[1, 2, 3, 4]], [[0, 0, 0, 0]], [[0.1, 0.11]]])(
     'holds the least value 1 at %j',
     (roots) => {

@@ -35,8 +35,9 @@ interface Options {
 }
 
 /**
- * Random programs with integer coefficients, a strictly feasible point and a known optimum: an optimal G = T [P 0; 0 0] T' and slack
- * S = T^-T [0 0; 0 Q] T^-1, T unimodular, the objective being sum y_k A_k - S. With 0 or more vectors, scalars and rows.
+ * Random programs with integer coefficients, a strictly feasible point and a known optimum: an optimal G = T [P 0; 0 0]
+ * T' and slack S = T^-T [0 0; 0 Q] T^-1, T unimodular, the objective being sum y_k A_k - S. With 0 or more vectors,
+ * scalars and rows.
  */
 export const knownPrograms = ({ shifted = false, redundant = false }: Options = {}): fc.Arbitrary<SolvedProgram> =>
   fc
@@ -131,8 +132,8 @@ export const knownPrograms = ({ shifted = false, redundant = false }: Options = 
     });
 
 /**
- * Programs whose points all lie in a face of the cone that no single constraint shows: <B, G> and <B, G> + G_jj + ... are equal.
- * Their dual has no optimum, and multipliers grow without end on the way to the value.
+ * Programs whose points all lie in a face of the cone that no single constraint shows: <B, G> and <B, G> + G_jj + ...
+ * are equal. Their dual has no optimum, and multipliers grow without end on the way to the value.
  */
 export const illPosedPrograms: fc.Arbitrary<SolvedProgram> = fc
   .record({ n: fc.integer({ min: 3, max: 5 }), more: fc.integer({ min: 0, max: 3 }) })

@@ -5,7 +5,6 @@ import { matrices } from '../../../src/numerics/spaces/matrices.js';
 import type { Field } from '../../../src/numerics/spaces/space.js';
 import {
   eigenvalueModuli,
-  eigenvalueModuli,
   largestEigenvalue,
   realEigenvalues,
   smallestEigenvalue,

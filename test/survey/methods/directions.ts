@@ -63,7 +63,8 @@ export const DIRECTIONS = [
     }),
   ]),
 
-  // The algorithm of the authors' code, lion/lion_pytorch.py in google/automl. A long run makes the signs depend on beta2.
+  // The algorithm of the authors' code, lion/lion_pytorch.py in google/automl. A long run makes the signs depend on
+  // beta2.
   ...onProblem({ steps: 50 }, [
     pseudocode(methods.lion, { eta: 0.3, beta1: 0.6, beta2: 0.8, lambda: 0.2 }, ({ eta, beta1, beta2, lambda }) => {
       let m = ZERO;

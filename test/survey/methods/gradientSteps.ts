@@ -1,4 +1,6 @@
-/** The pseudocode of gradient descent with other step sizes, with clipping, by coordinates, and with inexact gradients. */
+/**
+ * The pseudocode of gradient descent with other step sizes, with clipping, by coordinates, and with inexact gradients.
+ */
 import { addScaled, dot, meanVector, norm, sum } from '../../../src/math.js';
 import * as methods from '../../../src/methods.js';
 import {

@@ -15,7 +15,9 @@ const toLayers = (x: Point): Matrix[] =>
   SHAPES.map(([rows, columns], i) => Matrix.from1DArray(rows, columns, x.slice(6 * i, 6 * i + 6)));
 const toPoint = (layers: Matrix[]): Point => layers.flatMap((X) => X.to1DArray());
 
-/** @param start - Initializes the state of one layer, and returns its iteration for the weights X and their gradient G. */
+/**
+ * @param start - Initializes the state of one layer, and returns its iteration for the weights X and their gradient G.
+ */
 const layerPseudocode = <P extends ParameterValues>(
   method: Method,
   parameters: P,

@@ -62,8 +62,8 @@ export const pseudocode = <P extends ParameterValues>(
 ): Pseudocode => ({ method, parameters, start: () => start(parameters) });
 
 /**
- * Like `pseudocode`, but the iteration returns the points of all nodes, and the iterate is their mean. The mean alone would not
- * do: gossip never changes it.
+ * Like `pseudocode`, but the iteration returns the points of all nodes, and the iterate is their mean. The mean alone
+ * would not do: gossip never changes it.
  */
 export const pseudocodeOfNodes = <P extends ParameterValues>(
   method: Method,

@@ -1,6 +1,9 @@
 import { apply, identityMatrix, product, type Rows, singularValues, sum, tabulate, transpose } from 'boundlab/math';
 
-/** A periodic directed graph that contains a ring. The link j -> i is active in round `turns_ij` of every B, with indices modulo 4. */
+/**
+ * A periodic directed graph that contains a ring. The link j -> i is active in round `turns_ij` of every B, with
+ * indices modulo 4.
+ */
 export const directed = { B: '1..3', turns: '0..3^(4 x 4)', strengths: '[0.1, 1]^(4 x 4)' } as const;
 
 interface Directed {
@@ -9,7 +12,10 @@ interface Directed {
   readonly strengths: number[][];
 }
 
-/** Returns the column-stochastic matrices of T rounds and the push-sum weights before each round, with the smallest weight `delta` and the largest contraction factor `rho` of B consecutive rounds in the weighted norm. */
+/**
+ * Returns the column-stochastic matrices of T rounds and the push-sum weights before each round, with the smallest
+ * weight `delta` and the largest contraction factor `rho` of B consecutive rounds in the weighted norm.
+ */
 export function runPushSum({ B, turns, strengths }: Directed, n: number, T: number) {
   const isActive = (i: number, j: number, t: number): boolean =>
     i === j || (i === (j + 1) % n ? turns[i % 4][j % 4] % B : turns[i % 4][j % 4]) === t;

@@ -36,7 +36,9 @@ const MAX_EXPONENT = 4;
 
 const isArithmetic = (expr: Expr): boolean => isApply(expr, 'add', 'subtract', 'multiply', 'divide', 'power', 'negate');
 
-/** Simplifies a formula from the inside out wherever that shortens it: (1 - mu/L)/(1 + mu/L) becomes (L - mu)/(L + mu). */
+/**
+ * Simplifies a formula from the inside out wherever that shortens it: (1 - mu/L)/(1 + mu/L) becomes (L - mu)/(L + mu).
+ */
 export function tidied(tree: Expr): Expr {
   if (tree.op === 'variable') return tree;
   const plain = merged({ ...tree, args: tree.args.map(tidied) });

@@ -50,7 +50,8 @@ export function interiorOf(sdp: Sdp, solution: Solution, face: DualFace): (facto
 }
 
 /**
- * Returns the diagonal of S. Entries near zero are raised, but by so little that <diag(S), G> grows by at most the value.
+ * Returns the diagonal of S. Entries near zero are raised, but by so little that <diag(S), G> grows by at most the
+ * value.
  */
 function slackSizes({ order, objective, constraints }: Sdp, { multipliers, gram, value }: Solution): Float64Array {
   const diagonal = new Float64Array(order);

@@ -80,7 +80,10 @@ export function prove(
   return reduced && compared(reduced.proof.upper, full.proof.upper) < 0 ? reduced : full;
 }
 
-/** Tries the nearest simple fractions. If the dual has no interior, only exact multipliers such as 1 or 3/2 are feasible. */
+/**
+ * Tries the nearest simple fractions. If the dual has no interior, only exact multipliers such as 1 or 3/2 are
+ * feasible.
+ */
 function withSimpleMultipliers(sdp: Sdp, solution: Solution): ProvedProgram | undefined {
   const program = exactProgram(sdp);
   const multipliers = Array.from(solution.multipliers, (value) =>

@@ -39,14 +39,14 @@ export interface DualProof {
 export type DualVerification = { readonly verified: true } | { readonly verified: false; readonly why: string };
 
 /**
- * Verifies in exact arithmetic that the value of a program is at most `upper`, by weak duality: where all multipliers of
- * inequalities are at least 0,
+ * Verifies in exact arithmetic that the value of a program is at most `upper`, by weak duality: where all multipliers
+ * of inequalities are at least 0,
  *
  *   objective(G, f) <= objective(G, f) - sum lambda_k form_k(G, f) = c_0 - sum lambda_k b_k - <S, G> - r . f
  *
- * for all feasible G, f, and the right side is at most c_0 - sum lambda_k b_k when r = 0 and S >= 0. Coefficients that are
- * off within the tolerance move S by a symmetric matrix whose rows have sums of at most rho_i, so S - diag(rho) >= 0 serves
- * them all.
+ * for all feasible G, f, and the right side is at most c_0 - sum lambda_k b_k when r = 0 and S >= 0. Coefficients that
+ * are off within the tolerance move S by a symmetric matrix whose rows have sums of at most rho_i, so S - diag(rho) >=
+ * 0 serves them all.
  */
 export function verify(program: ExactProgram, { multipliers, upper, tolerance }: DualProof): DualVerification {
   const { objective, constraints, order, free } = program;

@@ -6,7 +6,8 @@ import type { FunctionClass, InterpolationConditions, InterpolationPoint } from 
 import { definition } from './inequalities.js';
 
 /**
- * Functions with f - mu/2 ||.||^2 convex and smooth with constant L - mu along each of n orthogonal blocks: for each block
+ * Functions with f - mu/2 ||.||^2 convex and smooth with constant L - mu along each of n orthogonal blocks: for each
+ * block
  *
  * f_a >= f_b + <g_b, x_a - x_b> + mu/2 ||x_a - x_b||^2 + ||block of g_a - g_b - mu (x_a - x_b)||^2 / (2 (L - mu))
  */

@@ -49,7 +49,9 @@ export class RecoveredUnknowns {
     this.zero = concrete.start.map(() => concrete.A.of(0));
   }
 
-  /** Records the concrete value of a Gram vector. If exactly one of its basis vectors is unknown, that determines it. */
+  /**
+   * Records the concrete value of a Gram vector. If exactly one of its basis vectors is unknown, that determines it.
+   */
   learn(coefficients: readonly number[], is: Real, what: string): void {
     this.equations.push({ coefficients: [...coefficients], is, what });
     this.solve(coefficients.slice(1), this.relative(coefficients, is));

@@ -72,7 +72,8 @@ export function point(x: GramVector, use: string): GramVector {
 }
 
 /**
- * Returns a space whose vectors are lists of coefficients, and whose inner products are affine forms in the Gram matrix.
+ * Returns a space whose vectors are lists of coefficients, and whose inner products are affine forms in the Gram
+ * matrix.
  *
  * With several blocks of coordinates, basis vector i lies in block i modulo their number. Inner products across blocks
  * still appear in the forms, until `Affine.within` removes them.

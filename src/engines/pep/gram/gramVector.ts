@@ -34,7 +34,9 @@ export function accumulate(total: GramVector, weight: number, u: readonly number
 /** Tests whether two Gram vectors are the same vector up to rounding. */
 export const same = (x: readonly number[], y: readonly number[]): boolean => sameAs(x)(y);
 
-/** Returns a function that tests whether a Gram vector equals x up to rounding. It stops at the first clear difference. */
+/**
+ * Returns a function that tests whether a Gram vector equals x up to rounding. It stops at the first clear difference.
+ */
 export function sameAs(x: readonly number[]): (y: readonly number[]) => boolean {
   const size = sizeOf(x);
   return (y) => {

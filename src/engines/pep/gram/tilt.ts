@@ -33,7 +33,10 @@ class Sum {
 const along = (gramVector: readonly number[], v: ReadonlyMap<number, number>): Sum =>
   gramVector.reduce((sum, coefficient, i) => sum.add(coefficient * (v.get(i) ?? 0)), new Sum());
 
-/** Returns the multiple of c by which each basis vector changes if c is added to the gradients of f, and subtracted from those of h. */
+/**
+ * Returns the multiple of c by which each basis vector changes if c is added to the gradients of f, and subtracted from
+ * those of h.
+ */
 export function tiltDirection(f: UnknownFunction, h: UnknownFunction): Map<number, number> {
   const moved = new Map<number, number>();
   for (const part of [f, h])

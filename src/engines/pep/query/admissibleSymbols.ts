@@ -1,4 +1,6 @@
-/** Replaces the default values of constants and parameters by those of a test case, if the defaults break a hypothesis. */
+/**
+ * Replaces the default values of constants and parameters by those of a test case, if the defaults break a hypothesis.
+ */
 
 import { DefinitionError, InstanceError } from '../../../common/errors.js';
 import { effortOf } from '../../../model/simulation/effort.js';

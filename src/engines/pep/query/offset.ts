@@ -1,7 +1,7 @@
 /**
- * A performance estimation problem sets f* = 0, which is valid only if adding a constant to f does not change the claim.
- * That holds for `f(x_k) - f* <= c`, but `f(x_k) <= c` would get the same worst case, although it is false for large f*.
- * So the sides are computed a second time with f + 1.
+ * A performance estimation problem sets f* = 0, which is valid only if adding a constant to f does not change the
+ * claim. That holds for `f(x_k) - f* <= c`, but `f(x_k) <= c` would get the same worst case, although it is false for
+ * large f*. So the sides are computed a second time with f + 1.
  */
 
 import { UnsupportedError } from '../../../common/errors.js';

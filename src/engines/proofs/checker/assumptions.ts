@@ -271,7 +271,8 @@ function match(needs: readonly Requirement[], target: string, facts: ReadonlyMap
 function exclusionsOf(facts: ReadonlyMap<string, readonly Expr[]>, constants: readonly string[]): Exclusion[] {
   const first = (properties: readonly string[], target: string): Expr[] =>
     properties.flatMap((property) => facts.get(property + target)?.[0] ?? []);
-  // The constant of the PL inequality can be n times that of smoothness along coordinates, and f + h can grow faster than f.
+  // The constant of the PL inequality can be n times that of smoothness along coordinates, and f + h can grow faster
+  // than f.
   const isOfOther = facts.has('coordinate-smooth') || facts.has('convex@h');
   const lowerCurvatures = Object.entries(table.LOWER_CURVATURES).filter(
     ([, leaves]) => !isOfOther || leaves === 'nothing',

@@ -5,9 +5,9 @@
  * Each of these obligations is checked in the same way. A positive multiple of the goal, minus known inequalities with
  * nonnegative multipliers, must be a sum of squares with nonnegative weights plus a nonnegative number.
  *
- * The region is the set of parameter values that satisfy the hypotheses, and a proof may split it into cases. A form is an
- * affine function of inner products and function values, whose coefficients are rational functions of the parameters.
- * `region.sign` returns a sign only if it can show that a coefficient is nonnegative, and `reject` throws.
+ * The region is the set of parameter values that satisfy the hypotheses, and a proof may split it into cases. A form is
+ * an affine function of inner products and function values, whose coefficients are rational functions of the
+ * parameters. `region.sign` returns a sign only if it can show that a coefficient is nonnegative, and `reject` throws.
  */
 
 import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
@@ -145,7 +145,9 @@ export function casesOf(
   return { cases, uncovered: remaining ? [...uncovered, remaining] : uncovered };
 }
 
-/** Parses a condition under `assuming`. Only those that the assumptions list as excluding a degenerate case are allowed. */
+/**
+ * Parses a condition under `assuming`. Only those that the assumptions list as excluding a degenerate case are allowed.
+ */
 function parseExclusion(statement: ProofStatement, text: string): Expr {
   const key = canonicalKey(parseIn(statement, text));
   const exclusion = statement.assumptions.exclusions.find(({ condition }) => canonicalKey(condition) === key);
@@ -182,7 +184,10 @@ function outcomesOf(statement: ProofStatement, text: string): Expr[] {
   return [apply('=', [expr, IR.plus(period, -1)]), apply('<=', [expr, IR.plus(period, -2)])];
 }
 
-/** Parses what all goals of a case share. The induction starts at k = `from`, and a step sees `history` earlier iterations. */
+/**
+ * Parses what all goals of a case share. The induction starts at k = `from`, and a step sees `history` earlier
+ * iterations.
+ */
 function parseSetting(
   statement: ProofStatement,
   part: ProofCase,
@@ -286,8 +291,8 @@ export function goalsOf(statement: ProofStatement, part: ProofCase): Goal[] {
 }
 
 /**
- * Lists the goals of the induction over the rounds of the inner loop, in any iteration k. They may use the invariants at k.
- * Returns also the loop invariants after the last round, which the steps to k + 1 may use.
+ * Lists the goals of the induction over the rounds of the inner loop, in any iteration k. They may use the invariants
+ * at k. Returns also the loop invariants after the last round, which the steps to k + 1 may use.
  */
 function loopGoalsOf(statement: ProofStatement, part: ProofCase, invariantsAtK: readonly [string, Invariant][]) {
   const { from = 0, history = 0, loop = {} } = part;

@@ -11,7 +11,8 @@ import type { Environment, Evaluator } from './evaluator.js';
 import { reject } from './field.js';
 
 /**
- * Rejects a condition unless it is `|v - c| <= r` or its square, for a free vector v and r >= 0, so that v = c meets it.
+ * Rejects a condition unless it is `|v - c| <= r` or its square, for a free vector v and r >= 0, so that v = c meets
+ * it.
  *
  * @param free - The chosen vectors on which nothing depends yet.
  * @returns The vectors that remain free for further conditions.

@@ -3,14 +3,14 @@
  *
  *     v+ = v + ∇l(x)^2;  x+ = proj(x - ∇l(x)/(v+ + 1))        regret <= d*Dinf^2 + sum_i log(1 + v[i])
  *
- * the step size is a vector that depends on the run, so it cannot be a coefficient. In one coordinate v is a number, and the
- * square of the gradient is an arbitrary sequence a_k >= 0:
+ * the step size is a vector that depends on the run, so it cannot be a coefficient. In one coordinate v is a number,
+ * and the square of the gradient is an arbitrary sequence a_k >= 0:
  *
  *     |∇l(x)|^2 = a_k;  v+ = v + a_k;  x+ = proj(x - ∇l(x)/(v+ + 1))        regret <= Dinf^2 + log(1 + v)
  *
- * Let g be the gradient at the iterate x, and mu the strong convexity, or 0. Coordinate i of a run is a run of the new rule on
- * an interval of length Dinf, for the losses y -> g_i*(y - x_i) + mu/2*(y - x_i)^2. Their sum is at most l(y) - l(x), so their
- * regrets add up to at least the regret of the run.
+ * Let g be the gradient at the iterate x, and mu the strong convexity, or 0. Coordinate i of a run is a run of the new
+ * rule on an interval of length Dinf, for the losses y -> g_i*(y - x_i) + mu/2*(y - x_i)^2. Their sum is at most l(y) -
+ * l(x), so their regrets add up to at least the regret of the run.
  */
 
 import {

@@ -169,8 +169,8 @@ export abstract class History extends Evaluator {
   }
 
   /**
-   * The minimum of no terms is taken to be the first term, so that a minimum never increases with k. All that is used of
-   * a minimum is just as true of a minimum of expectations, unless it is multiplied by the outcome of a coin flip.
+   * The minimum of no terms is taken to be the first term, so that a minimum never increases with k. All that is used
+   * of a minimum is just as true of a minimum of expectations, unless it is multiplied by the outcome of a coin flip.
    */
   private minimum(expr: Reduce, { key, extra, at }: Terms): Form {
     if (extra === -Infinity || (this.statement.isLeastExpectation && this.branch)) this.unsupported(expr);

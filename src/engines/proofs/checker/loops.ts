@@ -1,16 +1,18 @@
 /**
- * What a proof may assume of an inner loop whose length is a symbol, such as `y = x; M times: y = y - eta*g(y); x+ = y`.
+ * What a proof may assume of an inner loop whose length is a symbol, such as
+ * `y = x; M times: y = y - eta*g(y); x+ = y`.
  *
- * Such a loop cannot be unrolled. The run forgets the values of the loop's variables instead, and executes one round from there:
+ * Such a loop cannot be unrolled. The run forgets the values of the loop's variables instead, and executes one round
+ * from there:
  *
  *     first   y = x                the values before the loop
  *     any     y = Y                an unknown vector, which may depend on all draws so far
  *     next    y = Y - eta*g(Y)     one round later, with new draws
  *
- * The iteration then continues from Y. A loop invariant must hold for `first`, and for `next` if it holds for `any`. There Y is
- * the value after some round, and the rest of the iteration is imaginary. The step of the method may then use the invariant for
- * `last`: there Y is the value after the last round, and the further round is imaginary. An imaginary step does no harm, since
- * it always exists, and all that a proof learns about it is true of it.
+ * The iteration then continues from Y. A loop invariant must hold for `first`, and for `next` if it holds for `any`.
+ * There Y is the value after some round, and the rest of the iteration is imaginary. The step of the method may then
+ * use the invariant for `last`: there Y is the value after the last round, and the further round is imaginary. An
+ * imaginary step does no harm, since it always exists, and all that a proof learns about it is true of it.
  */
 
 import { variable } from '../../../language/ir/build.js';
@@ -30,7 +32,10 @@ export const COUNTS = ['the round', 'the position of a term'] as const;
 export const anyCount = (region: Region, name: (typeof COUNTS)[number]): Fraction =>
   region.symbol(name, [], () => region.newCoordinate(intervalOfSign('nonnegative')));
 
-/** Rejects a rule unless it has one loop, which sets only local vectors, and no condition that an imaginary step could violate. */
+/**
+ * Rejects a rule unless it has one loop, which sets only local vectors, and no condition that an imaginary step could
+ * violate.
+ */
 export function expectSimpleLoop({ statements }: UpdateRule): void {
   const [loop, other] = statements.filter((line) => line.kind === 'repeat');
   if (!loop || other) reject('loop invariants need a method with exactly one loop');

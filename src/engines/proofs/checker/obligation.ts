@@ -219,7 +219,10 @@ export const isVectorEquation = (expr: Expr): boolean => IR.isApply(expr, '=') &
 
 const isPositive = (symbol: string): Expr => apply('>', [symbolNamed(symbol), literal(0)]);
 
-/** Tests for the hypothesis Delta > 0. It implies D > 0, since a point with a positive gap is not x*, unless these are parameters. */
+/**
+ * Tests for the hypothesis Delta > 0. It implies D > 0, since a point with a positive gap is not x*, unless these are
+ * parameters.
+ */
 export const hasPositiveGap = ({ assumptions, symbols, hypotheses }: ProofStatement): boolean =>
   assumptions.isAttained &&
   !symbols.has('D') &&

@@ -1,12 +1,13 @@
 /**
- * Recognizes a point that the run selects among its workers: one of them, or a mean with weights that depend on the run.
+ * Recognizes a point that the run selects among its workers: one of them, or a mean with weights that depend on the
+ * run.
  *
  *     m = argmin_i f(y_i);  z = y_m                              the candidates are the y_i
  *     w_i = |∇f(y_i)|;  z = (sum_i w_i*(y_i - x))/(sum_i w_i)    the candidates are the y_i - x
  *
- * The scores f(y_i) and the weights w_i depend on the run, so they cannot be coefficients, and are never evaluated. A proof
- * only learns that z is a convex combination of the p candidates. Their deviations from their mean sum to 0, so the square of
- * each is at most p - 1 times their variance. By convexity, the same holds for the deviation of z.
+ * The scores f(y_i) and the weights w_i depend on the run, so they cannot be coefficients, and are never evaluated. A
+ * proof only learns that z is a convex combination of the p candidates. Their deviations from their mean sum to 0, so
+ * the square of each is at most p - 1 times their variance. By convexity, the same holds for the deviation of z.
  *
  * The obvious model of y_m, a table that is read at a random index, would be wrong: the winner's noise is not unbiased.
  */
@@ -107,8 +108,8 @@ function canRepeatForLeader(workers: Assignment, iterate: Assignment, { statemen
 }
 
 /**
- * For `x+ = y_m+` with `m = argmin_i f(y_i+)`, returns the line for y_i+ with x in place of y_i. All workers start at x_0,
- * so x is always one of them, and this is its step. Its index is known before its sample is drawn.
+ * For `x+ = y_m+` with `m = argmin_i f(y_i+)`, returns the line for y_i+ with x in place of y_i. All workers start at
+ * x_0, so x is always one of them, and this is its step. Its index is known before its sample is drawn.
  */
 export function leaderStepOf(expr: Expr, selection: Selection, rule: UpdateRule): Assignment | undefined {
   const iterate = soleLineOf(rule.iterate, rule);

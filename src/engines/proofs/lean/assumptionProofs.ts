@@ -77,8 +77,8 @@ export class AssumptionProofs {
   }
 
   /**
-   * Proves a quadratic lower and upper bound on a function at each point (`Between` in Lean). The lower curvature is the
-   * largest one that is assumed, or 0 with `isConvex`.
+   * Proves a quadratic lower and upper bound on a function at each point (`Between` in Lean). The lower curvature is
+   * the largest one that is assumed, or 0 with `isConvex`.
    */
   proveQuadraticBounds(name: string, component?: string, isConvex = false): string {
     const { problem } = this.printer;

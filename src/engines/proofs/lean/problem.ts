@@ -366,7 +366,9 @@ export class LeanProblem {
     return { outcome: base ? (offset ? `${base} + ${offset}` : base) : `${offset}` };
   }
 
-  /** Tests whether each worker has its own random oracle: its compressor, or the stochastic gradient of its component. */
+  /**
+   * Tests whether each worker has its own random oracle: its compressor, or the stochastic gradient of its component.
+   */
   isOfWorker(query: Query): boolean {
     return this.model.sites.some(
       ({ expr }) => IR.isQuery(expr, query) && (query === 'compress' ? expr.indexCount > 0 : sampledComponent(expr)),

@@ -59,7 +59,9 @@ export const isVarying = (printer: Printer, use: ExprOf<'variable'>): boolean =>
   printer.isRandom(use.variable) &&
   !(use.variable === printer.model.statement.rule.iterate && IR.isLiteral(IR.timeOf(use)!, 0));
 
-/** Returns the function that f stands for in a condition, and whether the condition holds for each component or worker. */
+/**
+ * Returns the function that f stands for in a condition, and whether the condition holds for each component or worker.
+ */
 function subjectOf({ problem }: Printer, { target }: Condition, call: Expr | undefined) {
   if (call?.op !== 'oracle' || !problem.isOfWorker(call.query)) return { target, hasIndex: target === 'each' };
   return { target: call.query === 'sample' ? 'each' : target, hasIndex: true };

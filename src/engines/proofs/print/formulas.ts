@@ -14,10 +14,14 @@ import { squared } from './vectors.js';
 /** A paragraph with formulas between dollar signs, a displayed formula, or the heading of a step. */
 export type Line = string | { readonly formula: string } | { readonly heading: string };
 
-/** A numerator or denominator with more nodes is written as a factor, since a fraction cannot be broken across lines. */
+/**
+ * A numerator or denominator with more nodes is written as a factor, since a fraction cannot be broken across lines.
+ */
 const MAX_FRACTION_NODES = 60;
 
-/** Drops a term that is 0, such as an empty sum, or a term in mu of the interpolation inequality of a convex function. */
+/**
+ * Drops a term that is 0, such as an empty sum, or a term in mu of the interpolation inequality of a convex function.
+ */
 function withoutZeros(expr: Expr): Expr {
   const [first, second] = expr.args;
   const isZero = (part: Expr): boolean => IR.isLiteral(part, 0);
@@ -81,7 +85,9 @@ export class FormulaPrinter {
     });
   }
 
-  /** A sequence of the library gets a tilde if it would look like a variable of the method, as `tk` does next to `t`. */
+  /**
+   * A sequence of the library gets a tilde if it would look like a variable of the method, as `tk` does next to `t`.
+   */
   private distinguished(use: Reference): Expr {
     const spelled = (variable: Variable): string => this.typesetter.printer.expression(reference(variable, [NOW])).text;
     const twin = this.statement.rule.variables.find(

@@ -1,6 +1,7 @@
 /**
- * Distinguishes the rounds of an inner loop that has invariants. For `y = x; M times: y = y - eta*g(y)`, the checker has
- * one variable y for three values. A printed proof calls them x before the loop, y after some round, and y' one round later.
+ * Distinguishes the rounds of an inner loop that has invariants. For `y = x; M times: y = y - eta*g(y)`, the checker
+ * has one variable y for three values. A printed proof calls them x before the loop, y after some round, and y' one
+ * round later.
  */
 
 import { literal, reference, variable } from '../../../language/ir/build.js';

@@ -115,7 +115,9 @@ export class VectorPrinter {
     return new Map([...vector].filter(([basis]) => !this.merged.has(basis) && basis.square?.size !== 0));
   }
 
-  /** Evaluates the formulas of which an oracle's answer is made: the exact gradient, and the term of every component. */
+  /**
+   * Evaluates the formulas of which an oracle's answer is made: the exact gradient, and the term of every component.
+   */
   private evaluateParts(run: SymbolicRun): void {
     const { obligation } = this;
     const { iterate, notation } = obligation.setting.statement.rule;
@@ -140,7 +142,9 @@ export class VectorPrinter {
     }
   }
 
-  /** Primes the variables of a loop with invariants that had their next value in a formula. Drops their first values. */
+  /**
+   * Primes the variables of a loop with invariants that had their next value in a formula. Drops their first values.
+   */
   private withRounds(entry: Evaluation, run: SymbolicRun): Evaluation[] {
     const { space, setting } = this.obligation;
     const { rule, hasLoopInvariants } = setting.statement;
@@ -339,7 +343,9 @@ export class VectorPrinter {
     return this.find(this.visible(vector), own)?.expr ?? this.combination(vector);
   }
 
-  /** Returns the values of the variables and of the random answers in some formulas. A point is taken relative to x*. */
+  /**
+   * Returns the values of the variables and of the random answers in some formulas. A point is taken relative to x*.
+   */
   valuesIn(formulas: readonly Expr[]): KnownVector[] {
     const { space, problem } = this.obligation;
     // The point of an oracle call stays as it is written.

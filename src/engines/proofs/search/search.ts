@@ -26,7 +26,10 @@ import { type Template, templatesOf } from './templates.js';
 import { removeUnits } from './units.js';
 
 export interface SearchOptions {
-  /** The budget of work, which does not depend on the machine. Default: none if there is a time limit, and otherwise `DEFAULT_WORK`. */
+  /**
+   * The budget of work, which does not depend on the machine. Default: none if there is a time limit, and otherwise
+   * `DEFAULT_WORK`.
+   */
   readonly work?: number;
   /** A time limit, which only the user sets. */
   readonly seconds?: number;
@@ -57,7 +60,9 @@ const DEFAULT_WORK = 60 * WORK_PER_SECOND;
 /** The cost of evaluating a template or setting up a program. A cost is work in units of `WORK_PER_SECOND`. */
 const SETUP_COST = 0.03;
 
-/** The fraction of the limits for which the parts of the region are searched, after the search on all of it has failed. */
+/**
+ * The fraction of the limits for which the parts of the region are searched, after the search on all of it has failed.
+ */
 const SUBDIVISION = 0.3;
 
 /** How often the region may be cut in two. */
@@ -471,8 +476,8 @@ export function searchProof(statement: ProofStatement, options: SearchOptions): 
 }
 
 /**
- * After a search has failed, cuts off a part of the region that has a proof, and goes on with the rest. Different parts may
- * need different Lyapunov functions. The last case has a `when` unless the cases cover the region.
+ * After a search has failed, cuts off a part of the region that has a proof, and goes on with the rest. Different parts
+ * may need different Lyapunov functions. The last case has a `when` unless the cases cover the region.
  */
 function subdivide(search: Search, assuming: readonly string[]): ProofCase[] {
   const cases: ProofCase[] = [];

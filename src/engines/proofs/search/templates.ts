@@ -168,7 +168,9 @@ function termsOfClaim(statement: ProofStatement, isSquared: boolean): { terms: E
   return { terms: distinct(terms.map(withoutOne)), powers: distinct(powers).map(square) };
 }
 
-/** Tries common invariants that need no multipliers, such as feasibility, and returns those that the checker accepts. */
+/**
+ * Tries common invariants that need no multipliers, such as feasibility, and returns those that the checker accepts.
+ */
 function stateOf(statement: ProofStatement, within: Template['within']): Pick<ProofCase, 'state' | 'feasible'> {
   const print = printerOf(statement);
   const { variables, iterate } = statement.rule;

@@ -78,7 +78,10 @@ function poolWorkers({ pooled, library, instance: { network } }: ProblemParts): 
   return { ...parts, library: extended, instance: { ...parts.instance, network } };
 }
 
-/** If the problem has mini-batches, and the method asks for stochastic gradients, it gets them in place of single examples. */
+/**
+ * If the problem has mini-batches, and the method asks for stochastic gradients, it gets them in place of single
+ * examples.
+ */
 export function withBatches(plan: RunPlan, parts: ProblemParts): RunPlan {
   const { batch = 1, instance } = parts;
   if (batch === 1) return plan;

@@ -1,4 +1,7 @@
-/** Runs a method for workers with identical data on a problem whose rows are split: `g_i(x)` then samples the rows of worker i. */
+/**
+ * Runs a method for workers with identical data on a problem whose rows are split: `g_i(x)` then samples the rows of
+ * worker i.
+ */
 
 import { InstanceError } from '../../../common/errors.js';
 import { soleSymbol } from '../../../language/ir/formula.js';
@@ -11,7 +14,9 @@ import { withoutClaim } from '../planRun.js';
 
 const UNEQUAL_DATA = 'the theorem assumes that all workers sample the same data (unbiased), but each has its own rows';
 
-/** Returns the parameter of a method that counts its workers, each of which keeps a point: M for `i = 1..M; x_i+ = ...`. */
+/**
+ * Returns the parameter of a method that counts its workers, each of which keeps a point: M for `i = 1..M; x_i+ = ...`.
+ */
 export function findWorkerParameter({ checked, parameters }: Method): string | undefined {
   const points = checked?.variables.filter(({ role, isPosition }) => role === 'state' && isPosition) ?? [];
   const sizes = points.flatMap(({ axes }) => axes.flatMap(({ size }) => (size?.op === 'variable' ? size : [])));

@@ -18,7 +18,10 @@ const GRAPHS = {
 
 export const GRAPH_NAMES = Object.keys(GRAPHS);
 
-/** A name, an adjacency matrix of zeros and ones with a zero diagonal, or a symmetric doubly stochastic matrix. @experimental */
+/**
+ * A name, an adjacency matrix of zeros and ones with a zero diagonal, or a symmetric doubly stochastic matrix.
+ * @experimental
+ */
 export type Graph = keyof typeof GRAPHS | Matrix;
 
 /** The error that a row sum of a given mixing matrix may have. */

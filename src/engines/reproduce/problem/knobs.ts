@@ -2,8 +2,9 @@
  * Changes a synthetic problem by the quantities of the field: `kappa`, `d`, `variance` and `workers`.
  *
  * Each scenario has its own fields. To get kappa = 10,000, one needs `spread: 1e4` for a spectral quadratic, and
- * `flattest: 1e-4` for a product. A table of these names would miss the user's scenarios. So each field is doubled in turn:
- * doubling `flattest: 0.01` halves kappa = 100, which gives the exponent -1, and so the new value 0.01*(1e4/100)^-1.
+ * `flattest: 1e-4` for a product. A table of these names would miss the user's scenarios. So each field is doubled in
+ * turn: doubling `flattest: 0.01` halves kappa = 100, which gives the exponent -1, and so the new value
+ * 0.01*(1e4/100)^-1.
  */
 
 import { InstanceError } from '../../../common/errors.js';

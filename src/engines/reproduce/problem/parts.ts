@@ -35,8 +35,9 @@ export interface ProblemOptions {
    */
   readonly noise?: { readonly batch: number } | { readonly variance: number } | ScenarioChoice;
   /**
-   * The graph of a decentralized method, with one node for each worker: 'ring', 'path', 'star', 'complete', an adjacency
-   * matrix, a symmetric doubly stochastic matrix, or a scenario. Edges without weights get Metropolis weights.
+   * The graph of a decentralized method, with one node for each worker: 'ring', 'path', 'star', 'complete', an
+   * adjacency matrix, a symmetric doubly stochastic matrix, or a scenario. Edges without weights get Metropolis
+   * weights.
    */
   readonly network?: Graph | ScenarioChoice;
   /** For example `{ scenario: 'compressors/random-k', entries: 2 }`. */
@@ -47,7 +48,10 @@ export interface ProblemOptions {
 export interface ProblemParts {
   readonly library: Library;
   readonly instance: ComposedInstance;
-  /** The constants of a function are declared by the user, and those of a pilot run are estimated. The others are certified. */
+  /**
+   * The constants of a function are declared by the user, and those of a pilot run are estimated. The others are
+   * certified.
+   */
   readonly source: 'scenario' | 'data' | 'function' | 'pilot run';
   /** Set if the optimum was computed. */
   readonly accuracy?: Accuracy;

@@ -14,8 +14,8 @@ export interface PenaltyOptions {
   /** Adds l1*|x|_1, which includes an intercept. */
   readonly l1?: number;
   /**
-   * The feasible set: a box with the same limits in every coordinate, a Euclidean ball around 0, or the probability simplex.
-   * The initial point is projected onto it.
+   * The feasible set: a box with the same limits in every coordinate, a Euclidean ball around 0, or the probability
+   * simplex. The initial point is projected onto it.
    */
   readonly constraint?: { readonly lower?: number; readonly upper?: number } | { readonly radius: number } | 'simplex';
   /** Returns the minimizer of h(y) + |y - x|^2/(2*step), for your own convex h. It needs `penalty`. */

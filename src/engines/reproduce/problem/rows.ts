@@ -8,8 +8,8 @@ export interface RowOptions {
   /** Splits the rows among this many workers. The component f_i is then the loss of worker i. */
   readonly workers?: number;
   /**
-   * 'random' and 'label' give the workers equal shards, the second after sorting the rows by their labels. A list has the
-   * worker of each row, counted from 0. Default 'random'.
+   * 'random' and 'label' give the workers equal shards, the second after sorting the rows by their labels. A list has
+   * the worker of each row, counted from 0. Default 'random'.
    */
   readonly split?: 'random' | 'label' | ArrayLike<number>;
 }

@@ -28,7 +28,9 @@ export function lengthenedCases(underTest: TheoremUnderTest, pool: readonly Labe
   };
 }
 
-/** Combines the problems of the pool with data and parameters from the whole hypothesis, for a computation that samples. */
+/**
+ * Combines the problems of the pool with data and parameters from the whole hypothesis, for a computation that samples.
+ */
 function enlargedCases(underTest: TheoremUnderTest, pool: readonly LabeledTestCase[]): TestCaseSource {
   const { theorem } = underTest;
   const lengths = Object.keys(extensibleLengths(theorem.instance)).map((name) => `length ${name}`);

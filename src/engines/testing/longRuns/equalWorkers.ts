@@ -2,8 +2,8 @@
  * Tests a claimed speedup with very many workers that have equal losses, exact gradients and a complete graph.
  *
  * Such workers do just what one would do, so a bound may fall with their number n only through the step size. If it has
- * the term 4*Delta/sqrt(n*T), and a run attains Delta/sqrt(T), then measured/bound is 0.35 for n = 2 and 0.71 for n = 8.
- * These runs are cheap, and predict 2 for n = 64. The search maximizes that prediction, and only then adds workers.
+ * the term 4*Delta/sqrt(n*T), and a run attains Delta/sqrt(T), then measured/bound is 0.35 for n = 2 and 0.71 for n =
+ * 8. These runs are cheap, and predict 2 for n = 64. The search maximizes that prediction, and only then adds workers.
  */
 
 import * as fc from 'fast-check';

@@ -3,8 +3,8 @@
  *
  * Take SGD with momentum, and the floor eta*sigma2/sqrt(1 - beta) in place of eta*sigma2/(1 - beta). On x^2/2,
  * measured/bound tends to 1/(4*sqrt(1 - beta)). A search among all test cases drifts to where the other terms of the
- * bound are attained. But with 1 - beta held at 1/32, 1/128 and 1/512, the ratio is 1.4, 2.8 and 5.7. The numbers 32, 128
- * and 512 are the depths of these test cases.
+ * bound are attained. But with 1 - beta held at 1/32, 1/128 and 1/512, the ratio is 1.4, 2.8 and 5.7. The numbers 32,
+ * 128 and 512 are the depths of these test cases.
  */
 
 import { userName } from '../../../language/ir/symbols.js';

@@ -1,7 +1,7 @@
 /**
- * Recomputes a counterexample with mathjs before it is reported. Repeating a run with more digits detects rounding errors
- * only, because it runs the same compiled code. This detects errors of the compilers. It cannot detect errors of the parser,
- * the checker or the problem's oracles, which it shares with them.
+ * Recomputes a counterexample with mathjs before it is reported. Repeating a run with more digits detects rounding
+ * errors only, because it runs the same compiled code. This detects errors of the compilers. It cannot detect errors of
+ * the parser, the checker or the problem's oracles, which it shares with them.
  */
 
 import type { BigNumber } from 'mathjs';
@@ -52,7 +52,8 @@ export function recompute(
  * Evaluates both sides of a claim on a test case with mathjs.
  *
  * @param k - The number of iterations. A theorem about data has none.
- * @throws {@link UnsupportedError} if the theorem is random, is partly written in code, or uses an operation that mathjs lacks.
+ * @throws {@link UnsupportedError} if the theorem is random, is partly written in code, or uses an operation that
+ *   mathjs lacks.
  */
 export function referenceSides(
   underTest: TheoremUnderTest,

@@ -18,7 +18,9 @@ import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
 import { type Environment, outOfReach, ReferenceEvaluator, range } from './evaluator.js';
 import type { Value } from './mathjs.js';
 
-/** What the reference shares with the engine: the problem, its oracles, and the values of the constants and parameters. */
+/**
+ * What the reference shares with the engine: the problem, its oracles, and the values of the constants and parameters.
+ */
 export interface RunInputs {
   readonly problem: Problem;
   readonly interpretation: Interpretation;

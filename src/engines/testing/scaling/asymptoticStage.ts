@@ -63,7 +63,10 @@ const BOX_EVALUATIONS = [150, 150, 120, 90, 60];
 const LONGEST_RUN = 5e6;
 /** The other limits for one profile at each of these levels. */
 const IN_BOX = { work: 6e5, longestRun: LONGEST_RUN, remeasuring: 2 ** 18 };
-/** The fraction of the budget that is planned for the search in the box. The rest is for remeasuring and the later levels. */
+/**
+ * The fraction of the budget that is planned for the search in the box. The rest is for remeasuring and the later
+ * levels.
+ */
 const BOX_FRACTION = 0.5;
 /** The limits for one profile at each later level. {@link LevelBudget} describes the fields. */
 const BEYOND_BOX: LevelBudget = { evaluations: 24, work: 1.5e6, longestRun: LONGEST_RUN, remeasuring: 2 ** 20 };
@@ -173,7 +176,10 @@ class AsymptoticTest {
     return undecided;
   }
 
-  /** A smaller budget has fewer and smaller test cases. A random method needs a minimum number of runs, so they shrink faster. */
+  /**
+   * A smaller budget has fewer and smaller test cases. A random method needs a minimum number of runs, so they shrink
+   * faster.
+   */
   private scaled({ evaluations, work, longestRun, remeasuring }: LevelBudget): LevelBudget {
     const { scale } = this;
     return {

@@ -80,7 +80,10 @@ export class ProfileSearch {
    */
   readonly measurements: Measurement[] = [];
   evaluations = 0;
-  /** The families take turns across levels and profiles, since one level may explore fewer points than there are families. */
+  /**
+   * The families take turns across levels and profiles, since one level may explore fewer points than there are
+   * families.
+   */
   private explorations = 0;
   private readonly random: Stream;
 

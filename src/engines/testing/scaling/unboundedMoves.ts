@@ -29,7 +29,9 @@ type Move = (value: number, range: Pick<NumericRange, 'low' | 'high' | 'isIntege
 
 const clamp = (x: number, low: number, high: number): number => Math.min(high, Math.max(low, x));
 
-/** Returns a neighbor whose distances are between 10^-decades and 10^decades, or undefined if it violates a hypothesis. */
+/**
+ * Returns a neighbor whose distances are between 10^-decades and 10^decades, or undefined if it violates a hypothesis.
+ */
 export function proposeUnbounded(
   underTest: TheoremUnderTest,
   from: TestCase,

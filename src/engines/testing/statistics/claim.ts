@@ -40,7 +40,10 @@ export interface MeanScale {
   readonly cannotRefute: boolean;
 }
 
-/** The test of one part of a claim: its alternative hypothesis, its e-process, and the transformation of X that it observes. */
+/**
+ * The test of one part of a claim: its alternative hypothesis, its e-process, and the transformation of X that it
+ * observes.
+ */
 export interface OneSidedTest {
   readonly alternative: string;
   readonly evidence: EProcess;

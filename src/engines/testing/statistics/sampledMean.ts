@@ -74,7 +74,10 @@ export class SampledMean implements SampledClaim {
     return size <= this.claim.floor || size === this.scale.unit ? ratio : 1 + ((ratio - 1) * this.scale.unit) / size;
   }
 
-  /** The values, clipped at 1e30. The bound is 1, and the unit is its distance from the least value, or the declared deviation. */
+  /**
+   * The values, clipped at 1e30. The bound is 1, and the unit is its distance from the least value, or the declared
+   * deviation.
+   */
   ratios(): Float64Array {
     const { least, unit } = this.scale;
     const { bound, samplingBound } = this.claim;

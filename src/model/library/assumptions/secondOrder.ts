@@ -91,7 +91,8 @@ export const twiceDifferentiable = assumption({
       };
       const far = off(1e-3);
       const near = off(1e-6);
-      // Next to a barrier, only a much shorter step resolves the curvature. An allowance for rounding would excuse any error there.
+      // Next to a barrier, only a much shorter step resolves the curvature. An allowance for rounding would excuse any
+      // error there.
       if (near > 1e-3 && near > 0.6 * far && !SHORT_STEPS.some((length) => off(length, 0) <= 1e-3))
         return `H d differs from g by ${near} at ${JSON.stringify([...x])}`;
     }

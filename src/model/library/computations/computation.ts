@@ -105,8 +105,8 @@ export interface Computation<F extends Fields = never, V = never> {
  * Defines a computation: code that computes the quantities of a theorem that is not about an update rule.
  *
  * @experimental
- * @param definition - `instance` gives the ranges of its inputs. `run` receives the inputs and a random stream, and returns the
- *   measured quantities by name.
+ * @param definition - `instance` gives the ranges of its inputs. `run` receives the inputs and a random stream, and
+ *   returns the measured quantities by name.
  * @returns A value for the theorem's `computation` field. Call it with inputs to get a test case for {@link on}.
  * @throws {@link DefinitionError} if a field is unknown or a range is invalid.
  * @example

@@ -7,8 +7,8 @@ const tuned = (method: Method | ConfiguredMethod): ConfiguredMethod =>
   'method' in method ? method : { method, with: {} };
 
 /**
- * Builds a computation that runs a method twice on one function, from its initial point and from another point, and measures the
- * distance between the runs at each iteration.
+ * Builds a computation that runs a method twice on one function, from its initial point and from another point, and
+ * measures the distance between the runs at each iteration.
  *
  * @experimental
  * @example

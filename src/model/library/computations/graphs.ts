@@ -40,8 +40,8 @@ export const graphEdges = {
 };
 
 /**
- * Builds the n by n Metropolis mixing matrix of a graph. An edge has the weight `1/(1 + larger degree of its ends)`, and each
- * row sums to 1.
+ * Builds the n by n Metropolis mixing matrix of a graph. An edge has the weight `1/(1 + larger degree of its ends)`,
+ * and each row sums to 1.
  *
  * @experimental
  * @example
@@ -50,7 +50,8 @@ export const graphEdges = {
 export const localDegreeWeights = (n: number, edges: Edges): Rows => metropolis(n, edges).weights;
 
 /**
- * Computes the spectral norm of `W - 1/n`: the worst factor by which one round of gossip reduces the distance from consensus.
+ * Computes the spectral norm of `W - 1/n`: the worst factor by which one round of gossip reduces the distance from
+ * consensus.
  *
  * @experimental
  * @example

@@ -18,7 +18,10 @@ export const activations = {
 /** An activation function (`value`) with its derivative (`slope`). @experimental */
 export type RealActivation = { value(s: number): number; slope(s: number): number };
 
-/** A forward pass: the activations `h_0` to `h_L` (`inputs`), the preactivations of each layer (`sums`), and the output `h_L`. @experimental */
+/**
+ * A forward pass: the activations `h_0` to `h_L` (`inputs`), the preactivations of each layer (`sums`), and the output
+ * `h_L`. @experimental
+ */
 export interface Pass {
   readonly inputs: readonly RealVector[];
   readonly sums: readonly RealVector[];

@@ -107,8 +107,8 @@ export function eigenvectors(A: Rows): { value: number; vector: number[] }[] {
 export const eigenvalues = (A: Rows): number[] => eigenvectors(A).map(({ value }) => value);
 
 /**
- * Solves the Lyapunov equation `P = M*P*M^T + Q`. P is the stationary covariance of `z+ = M*z + noise`, if the noise has the
- * covariance Q and the spectral radius of M is below 1.
+ * Solves the Lyapunov equation `P = M*P*M^T + Q`. P is the stationary covariance of `z+ = M*z + noise`, if the noise
+ * has the covariance Q and the spectral radius of M is below 1.
  *
  * @example
  * stationaryCovariance([[0.5]], [[3]]); // [[4]]

@@ -10,8 +10,8 @@ const WORK_PER_ENTRY = 10;
 const MAX_OUTCOMES = 1024;
 
 /**
- * Lists all `options.length^n` sequences of n options. The first position varies fastest. Inside a check, a list that exceeds the
- * budget of work aborts the run; {@link outcomesOrSample} avoids that.
+ * Lists all `options.length^n` sequences of n options. The first position varies fastest. Inside a check, a list that
+ * exceeds the budget of work aborts the run; {@link outcomesOrSample} avoids that.
  *
  * @experimental
  * @example
@@ -64,8 +64,8 @@ const NORMAL = [
 ] as const;
 
 /**
- * Computes the expectation of f over n independent standard normal variables by quadrature. It is exact if f is a polynomial of
- * degree at most five in each variable.
+ * Computes the expectation of f over n independent standard normal variables by quadrature. It is exact if f is a
+ * polynomial of degree at most five in each variable.
  *
  * @experimental
  * @example

@@ -14,8 +14,8 @@ import { meanVector, type RealVector, type Rows } from './vectors.js';
 const numbers = (x: readonly Scalar[]): number[] => x as unknown as number[];
 
 /**
- * Runs a method in float64 on a function that is given by its gradient. The method's parameters must be numbers or formulas in
- * k.
+ * Runs a method in float64 on a function that is given by its gradient. The method's parameters must be numbers or
+ * formulas in k.
  *
  * @experimental
  * @returns The iterates `x_0` to `x_steps`.
@@ -117,8 +117,8 @@ function lossGradients(
 }
 
 /**
- * Returns the gradient of a network's mean loss as a function of the flattened weights, for {@link runMethod}. `start` gives the
- * shapes of the weights; the other arguments are those of {@link lossGradients}.
+ * Returns the gradient of a network's mean loss as a function of the flattened weights, for {@link runMethod}. `start`
+ * gives the shapes of the weights; the other arguments are those of {@link lossGradients}.
  *
  * @experimental
  * @example

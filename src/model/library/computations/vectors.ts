@@ -124,8 +124,8 @@ export function singularValues(A: Rows): RealVector {
 }
 
 /**
- * Computes the polar factor `U*V^T` of `A = U*S*V^T` on the range of A. Among matrices of spectral norm 1, it has the largest
- * inner product with A.
+ * Computes the polar factor `U*V^T` of `A = U*S*V^T` on the range of A. Among matrices of spectral norm 1, it has the
+ * largest inner product with A.
  *
  * @experimental
  * @example

@@ -4,8 +4,8 @@ import { scalarFunctionOf } from '../../definitions/methodContext.js';
 import { measure } from '../../simulation/defineMeasure.js';
 
 /**
- * The weight of accelerated methods: `t_0 = 0` and `t_{k+1} = (1 + sqrt(1 + 4*t_k^2))/2`. It is at least `(k + 1)/2` for k >= 1.
- * In a claim: `tk`.
+ * The weight of accelerated methods: `t_0 = 0` and `t_{k+1} = (1 + sqrt(1 + 4*t_k^2))/2`. It is at least `(k + 1)/2`
+ * for k >= 1. In a claim: `tk`.
  */
 export const accelerationWeight = measure({
   title: 'acceleration weight',

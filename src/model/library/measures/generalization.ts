@@ -43,8 +43,8 @@ function ofLosses(
  * In a claim: `genGap`, in units of `F`.
  *
  * Where only its mean counts, it is replaced by a quantity with the same mean. An example that the run has not read is
- * independent of the iterate, so its term is left out. If runs are sampled, a coupled run on a second training set is tested on
- * the first, and conversely. What the two runs have in common then cancels.
+ * independent of the iterate, so its term is left out. If runs are sampled, a coupled run on a second training set is
+ * tested on the first, and conversely. What the two runs have in common then cancels.
  */
 export const generalizationGap = measure({
   title: 'generalization gap',
@@ -142,8 +142,8 @@ function ofDistance({ space }: RunView, pair: (x: Vector, k: number) => readonly
 }
 
 /**
- * The change of the loss on an example if one training example is replaced. A claim is about all training sets and examples.
- * In a claim: `stability`, in units of `F`.
+ * The change of the loss on an example if one training example is replaced. A claim is about all training sets and
+ * examples. In a claim: `stability`, in units of `F`.
  */
 export const uniformStability = measure({
   title: 'uniform stability',

@@ -23,6 +23,16 @@ export const dispersion = measure({
 });
 
 /**
+ * The squared norm of the mean of the nodes' gradients, each at its own model.
+ * In a claim: `nodeGradSquared` = `|mean_i ∇f_i(x_i)|^2`, in units of `F^2/X^2`.
+ */
+export const nodeGradientSquared = measure({
+  title: 'squared length of the mean gradient of the nodes',
+  symbol: 'nodeGradSquared',
+  is: '|mean_i ∇f_i(x_i)|^2',
+});
+
+/**
  * The potential of CHOCO-Gossip: the consensus error plus the error of the public copies.
  * In a claim: `unknown` = `sum_i |x_i - mean_j x_j|^2 + sum_i |x_i - z_i|^2`, in units of `X^2`.
  */

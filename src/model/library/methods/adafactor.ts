@@ -6,14 +6,14 @@ import type { Scalar } from '../../../numerics/spaces/space.js';
 import { method } from '../../simulation/defineMethod.js';
 
 /**
- * Adafactor. It averages `G^2 + eps1` with the decay `1 - (k + 1)^(-power)`, and replaces the average V by the rank-one matrix
- * with the same row and column sums. The update `G/sqrt(V)` is clipped to a root mean square (RMS) of `clip`, and multiplied by
- * `eta*max(eps2, RMS(X))`. This version stores all of V, whose row and column sums equal the averages that the paper stores.
- * The formulas are pseudocode.
+ * Adafactor. It averages `G^2 + eps1` with the decay `1 - (k + 1)^(-power)`, and replaces the average V by the rank-one
+ * matrix with the same row and column sums. The update `G/sqrt(V)` is clipped to a root mean square (RMS) of `clip`,
+ * and multiplied by `eta*max(eps2, RMS(X))`. This version stores all of V, whose row and column sums equal the averages
+ * that the paper stores. The formulas are pseudocode.
  * Parameters: `eta` (step size, in the paper `min(0.01, 1/sqrt(k + 1))`), `lambda` (weight decay; default `0`), `power`
- * (exponent of the decay; default `0.8`), `clip` (largest RMS of an update; default `1`), `eps1` (regularizer of V; default
- * `1e-30`), `eps2` (smallest scale of the weights; default `0.001`), `factored` (0 keeps the full V; default `1`), `relative` (0
- * omits the factor `max(eps2, RMS(X))`; default `1`).
+ * (exponent of the decay; default `0.8`), `clip` (largest RMS of an update; default `1`), `eps1` (regularizer of V;
+ * default `1e-30`), `eps2` (smallest scale of the weights; default `0.001`), `factored` (0 keeps the full V; default
+ * `1`), `relative` (0 omits the factor `max(eps2, RMS(X))`; default `1`).
  *
  * @experimental
  * @see Shazeer and Stern (2018), "Adafactor: adaptive learning rates with sublinear memory cost".

@@ -3,8 +3,8 @@
 import { method } from '../../simulation/defineMethod.js';
 
 /**
- * A method with `x_{k+1} = x_k - sum_i w_ki*∇f(x_i)` and arbitrary fixed weights. In lower bounds, it represents every method
- * that stays in the span of its gradients. It stores one vector for each iteration.
+ * A method with `x_{k+1} = x_k - sum_i w_ki*∇f(x_i)` and arbitrary fixed weights. In lower bounds, it represents every
+ * method that stays in the span of its gradients. It stores one vector for each iteration.
  * The formulas are pseudocode.
  * Parameter: `T` (horizon).
  *

@@ -4,8 +4,8 @@ import { method } from '../../simulation/defineMethod.js';
 import { backtracking } from '../searchDirections.js';
 
 /**
- * Gradient descent with the largest step size `eta = s*b^j` such that `f(x - eta*∇f(x)) <= f(x) - c*eta*|∇f(x)|^2`. Claims can
- * use the last gradient `d-` and the last step size `step`.
+ * Gradient descent with the largest step size `eta = s*b^j` such that `f(x - eta*∇f(x)) <= f(x) - c*eta*|∇f(x)|^2`.
+ * Claims can use the last gradient `d-` and the last step size `step`.
  * The formulas are pseudocode.
  * Parameters: `s` (first trial step size), `b` (shrink factor), `c` (Armijo constant).
  *

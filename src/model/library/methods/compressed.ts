@@ -29,8 +29,8 @@ export const compressedGradientDescent = method({
 });
 
 /**
- * A variant of EF21. Each worker sends the compressed error of its gradient estimate, which starts at zero. So the first
- * iteration does not move: it computes the initial estimates of the source.
+ * A variant of EF21. Each worker sends the compressed error of its gradient estimate, which starts at zero. So the
+ * first iteration does not move: it computes the initial estimates of the source.
  * Update: `x+ = x - eta*mean_i v_i`; `v_i+ = v_i + C_i(∇f_i(x+) - v_i)`.
  * Parameter: `eta` (step size).
  *

@@ -97,7 +97,8 @@ export const extra = method({
 
 /**
  * Exact diffusion, also called NIDS. It mixes with `(I + W)/2`.
- * Update: `z_i+ = x_i - eta*∇f_i(x_i)`; `y_i = z_i+ + x_i - z_i`; `x_i+ = (y_i + sum_j W_ij*y_j)/2`; `x+ = mean_i x_i+`.
+ * Update: `z_i+ = x_i - eta*∇f_i(x_i)`; `y_i = z_i+ + x_i - z_i`; `x_i+ = (y_i + sum_j W_ij*y_j)/2`;
+ * `x+ = mean_i x_i+`.
  * Parameter: `eta` (step size).
  *
  * @experimental
@@ -133,8 +134,8 @@ const compressed = (from: string): string[] => [
 
 /**
  * CHOCO-Gossip: averaging with compressed messages. One local gradient step gives the nodes different initial vectors.
- * Update: `x_i0 = x0 - eta*∇f_i(x0)`; `z_i0 = 0`; `z_i+ = z_i + C_i(x_i - z_i)`; `x_i+ = x_i + gamma*sum_j W_ij*(z_j+ - z_i+)`;
- * `x+ = mean_i x_i+`.
+ * Update: `x_i0 = x0 - eta*∇f_i(x0)`; `z_i0 = 0`; `z_i+ = z_i + C_i(x_i - z_i)`;
+ * `x_i+ = x_i + gamma*sum_j W_ij*(z_j+ - z_i+)`; `x+ = mean_i x_i+`.
  * Parameters: `eta` (step size of the initial step), `gamma` (consensus step size).
  *
  * @experimental
@@ -146,8 +147,8 @@ export const chocoGossip = method({
 });
 
 /**
- * A variant of CHOCO-SGD: a local stochastic gradient step, followed by one round of gossip with compressed messages. The
- * public copies `z_i` start at the initial point, whereas in the source they start at 0.
+ * A variant of CHOCO-SGD: a local stochastic gradient step, followed by one round of gossip with compressed messages.
+ * The public copies `z_i` start at the initial point, whereas in the source they start at 0.
  * Update: `y_i = x_i - eta*∇f_i(x_i; ξ_i)`; `z_i+ = z_i + C_i(y_i - z_i)`;
  * `x_i+ = y_i + gamma*sum_j W_ij*(z_j+ - z_i+)`; `x+ = mean_i x_i+`.
  * Parameters: `eta` (step size), `gamma` (consensus step size).
@@ -181,7 +182,8 @@ export const diffusionSgd = method({
  * Parameters: `eta` (step size), `r` (index of the node, from 1).
  *
  * @experimental
- * @see Richards and Rebeschini (2020), "Graph-dependent implicit regularisation for distributed stochastic subgradient descent".
+ * @see Richards and Rebeschini (2020), "Graph-dependent implicit regularisation for distributed stochastic subgradient
+ *   descent".
  */
 export const diffusionSgdAtNode = method({
   title: 'Decentralized SGD, at one node',

@@ -3,8 +3,8 @@
 import { method } from '../../simulation/defineMethod.js';
 
 /**
- * SGD with a fixed delay: `x_{k+1} = x_k - eta*g(x_{k-tau})`, where the iterates before the start equal `x_0`. Without noise, g
- * is the gradient.
+ * SGD with a fixed delay: `x_{k+1} = x_k - eta*g(x_{k-tau})`, where the iterates before the start equal `x_0`. Without
+ * noise, g is the gradient.
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `tau` (delay in iterations).
  *

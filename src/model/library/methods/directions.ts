@@ -24,7 +24,8 @@ export const normalizedGradientDescent = method({
 /**
  * Sign descent: signSGD, or Signum if it has momentum. The sign of 0 is 0.
  * Update: `m+ = beta*m + (1 - beta)*g(x)`; `x+ = (1 - eta*lambda)*x - eta*sign(m+)`.
- * Parameters: `beta` (momentum; default `0`), `eta` (step length in each coordinate), `lambda` (weight decay; default `0`).
+ * Parameters: `beta` (momentum; default `0`), `eta` (step length in each coordinate), `lambda` (weight decay; default
+ * `0`).
  *
  * @experimental
  * @see Bernstein et al. (2018), arXiv:1802.04434.
@@ -62,8 +63,8 @@ export const majorityVote = method({
 });
 
 /**
- * Normalized steepest descent in the problem's norm, with optional momentum. The spectral norm gives Muon, and the maximum norm
- * gives sign descent.
+ * Normalized steepest descent in the problem's norm, with optional momentum. The spectral norm gives Muon, and the
+ * maximum norm gives sign descent.
  * Update: `m+ = g(x) if k = 0 else beta*m + (1 - beta)*g(x)`; `x+ = (1 - eta*lambda)*x + eta*steepest(m+)`.
  * Parameters: `beta` (momentum; default `0`), `eta` (step length in that norm), `lambda` (weight decay; default `0`).
  *
@@ -79,8 +80,8 @@ export const steepestDirection = method({
 /**
  * Lion: a step against the signs of an interpolation between the momentum and the gradient. The momentum starts at 0.
  * Update: `d = g(x)`; `x+ = (1 - eta*lambda)*x - eta*sign(beta1*m + (1 - beta1)*d)`; `m+ = beta2*m + (1 - beta2)*d`.
- * Parameters: `eta` (step length), `lambda` (weight decay; default `0`), `beta1` (momentum of the update), `beta2` (momentum of
- * the stored average).
+ * Parameters: `eta` (step length), `lambda` (weight decay; default `0`), `beta1` (momentum of the update), `beta2`
+ * (momentum of the stored average).
  *
  * @experimental
  * @see Chen and others (2023), arXiv:2302.06675.
@@ -92,11 +93,12 @@ export const lion = method({
 });
 
 /**
- * A variant of Lion in the problem's norm, whose momentum starts at the first gradient. The maximum norm gives the sign update.
+ * A variant of Lion in the problem's norm, whose momentum starts at the first gradient. The maximum norm gives the sign
+ * update.
  * Update: `d = g(x)`; `q = d if k = 0 else m`; `x+ = (1 - eta*lambda)*x + eta*steepest(beta1*q + (1 - beta1)*d)`;
  * `m+ = beta2*q + (1 - beta2)*d`.
- * Parameters: `eta` (step length), `lambda` (weight decay; default `0`), `beta1` (momentum of the update), `beta2` (momentum of
- * the stored average).
+ * Parameters: `eta` (step length), `lambda` (weight decay; default `0`), `beta1` (momentum of the update), `beta2`
+ * (momentum of the stored average).
  *
  * @experimental
  * @see Chen and others (2023), arXiv:2302.06675.

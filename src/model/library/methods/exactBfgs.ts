@@ -6,8 +6,8 @@ import { method } from '../../simulation/defineMethod.js';
 import { applyInverseHessian, type CurvaturePair } from '../searchDirections.js';
 
 /**
- * BFGS with exact line search: `x+ = x - t*H*∇f(x)`, from `H_0 = I/L`. It stores all pairs of steps and gradient differences
- * instead of H.
+ * BFGS with exact line search: `x+ = x - t*H*∇f(x)`, from `H_0 = I/L`. It stores all pairs of steps and gradient
+ * differences instead of H.
  * The formulas are pseudocode.
  * Parameter: `L` (smoothness constant).
  *

@@ -128,8 +128,8 @@ export const frankWolfe = method({ title: 'Frank-Wolfe', steps: 'x+ = (1 - w)*x 
  * Parameters: `m` (epoch length), `eta` (step size).
  *
  * @experimental
- * @see Hazan and Kale (2014), "Beyond the regret minimization barrier: optimal algorithms for stochastic strongly-convex
- *   optimization".
+ * @see Hazan and Kale (2014), "Beyond the regret minimization barrier: optimal algorithms for stochastic
+ *   strongly-convex optimization".
  */
 export const epochSgd = method({
   title: 'Epoch SGD',
@@ -204,7 +204,8 @@ export const stochasticPolyak = method({
  * SGD with an Armijo line search on the sampled component.
  * Update: `i ~ 1..n`; `t = cap`; `m times: t = t if f_i(x - t*∇f_i(x)) <= f_i(x) - c*t*|∇f_i(x)|^2 else b*t`;
  * `x+ = x - t*∇f_i(x)`.
- * Parameters: `cap` (largest step size), `m` (largest number of reductions), `c` (Armijo constant), `b` (shrink factor).
+ * Parameters: `cap` (largest step size), `m` (largest number of reductions), `c` (Armijo constant), `b` (shrink
+ * factor).
  *
  * @experimental
  * @see Vaswani et al. (2019), arXiv:1905.09997.
@@ -243,8 +244,8 @@ export const barzilaiBorwein = method({
 /**
  * Adaptive gradient descent. The step size is half the inverse of the local smoothness, and its growth is limited.
  * The ratio r of consecutive step sizes starts at infinity, so the second step size has no such limit.
- * Update: `s0 = eta`; `c = |x - x-|/(2*|∇f(x) - ∇f(x-)|) if |x - x-| > 0 else s`; `s+ = c if k <= 1 else min(sqrt(1 + r)*s, c)`;
- * `r+ = s+/s`; `x+ = x - s+*∇f(x)`.
+ * Update: `s0 = eta`; `c = |x - x-|/(2*|∇f(x) - ∇f(x-)|) if |x - x-| > 0 else s`;
+ * `s+ = c if k <= 1 else min(sqrt(1 + r)*s, c)`; `r+ = s+/s`; `x+ = x - s+*∇f(x)`.
  * Parameter: `eta` (first step size).
  *
  * @experimental
@@ -262,8 +263,8 @@ export const adaptiveGradientDescent = method({
 });
 
 /**
- * A variant of adaptive gradient descent whose ratio r of consecutive step sizes starts at 0, as in the second source. Its
- * second step is therefore finite even if the first two gradients are equal.
+ * A variant of adaptive gradient descent whose ratio r of consecutive step sizes starts at 0, as in the second source.
+ * Its second step is therefore finite even if the first two gradients are equal.
  * Update: `s0 = eta`; `s+ = min(sqrt(1 + r)*s, |x - x-|/(2*|∇f(x) - ∇f(x-)|)) if |x - x-| > 0 else s`;
  * `r+ = s+/s if |x - x-| > 0 else r`; `x+ = x - s+*∇f(x)`.
  * Parameter: `eta` (first step size).
@@ -284,7 +285,8 @@ export const slowStartAdaptiveDescent = method({
 /**
  * Gradient descent that clips gradients to the norm L0/L1.
  * Update: `x+ = x - s/max(L0, L1*|∇f(x)|)*∇f(x)`.
- * Parameters: `s` (multiplier of the step size), `L0` (smoothness at a zero gradient), `L1` (its growth with the gradient norm).
+ * Parameters: `s` (multiplier of the step size), `L0` (smoothness at a zero gradient), `L1` (its growth with the
+ * gradient norm).
  *
  * @experimental
  * @see Zhang et al. (2020), arXiv:1905.11881.

@@ -3,8 +3,8 @@
 import { method } from '../../simulation/defineMethod.js';
 
 /**
- * The greedy first-order method: `x_{k+1}` minimizes f over `x_0 + span(∇f(x_0), ..., ∇f(x_k))`. On quadratics it is the
- * conjugate gradient method. It stores two vectors for each iteration.
+ * The greedy first-order method: `x_{k+1}` minimizes f over `x_0 + span(∇f(x_0), ..., ∇f(x_k))`. On quadratics it is
+ * the conjugate gradient method. It stores two vectors for each iteration.
  * The formulas are pseudocode.
  * Parameter: `T` (horizon).
  *

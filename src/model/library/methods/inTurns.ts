@@ -3,8 +3,8 @@
 import { method } from '../../simulation/defineMethod.js';
 
 /**
- * Round-robin elastic averaging. In one iteration, each worker in turn sets `x_i+ = x_i - eta*∇f(x_i) - al*(x_i - x)` and moves
- * the center x by `al*(x_i - x)`.
+ * Round-robin elastic averaging. In one iteration, each worker in turn sets `x_i+ = x_i - eta*∇f(x_i) - al*(x_i - x)`
+ * and moves the center x by `al*(x_i - x)`.
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `al` (pull on a worker), `p` (number of workers).
  *

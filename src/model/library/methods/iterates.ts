@@ -15,8 +15,8 @@ export type IterationProblem = { readonly start: readonly Scalar[] } & (
 );
 
 /**
- * Runs a method in the arithmetic `A`, for computations that compare entire runs. Stochastic gradients are exact, and every point
- * is feasible.
+ * Runs a method in the arithmetic `A`, for computations that compare entire runs. Stochastic gradients are exact, and
+ * every point is feasible.
  *
  * @experimental
  * @returns The iterates `x_0` to `x_steps`, each as a list of coordinates.

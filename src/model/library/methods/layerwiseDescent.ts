@@ -4,8 +4,8 @@ import { method } from '../../simulation/defineMethod.js';
 
 /**
  * A variant of LARS without momentum. Each layer `x_i` moves along its normalized stochastic gradient by
- * `eta*min(max(|x_i|, s), S)`. The direction is that of steepest descent in the problem's norm. It is the direction of LARS if
- * that norm is the largest Euclidean norm of a layer.
+ * `eta*min(max(|x_i|, s), S)`. The direction is that of steepest descent in the problem's norm. It is the direction of
+ * LARS if that norm is the largest Euclidean norm of a layer.
  * The formulas are pseudocode.
  * Parameters: `eta` (relative step length), `s` (lower limit of the layer's norm), `S` (its upper limit).
  *

@@ -4,10 +4,12 @@ import { method } from '../../simulation/defineMethod.js';
 import { applyInverseHessian, backtracking, type CurvaturePair } from '../searchDirections.js';
 
 /**
- * L-BFGS: `x+ = x - t*H*∇f(x)`, where t is halved from 1 until the Armijo condition holds. H is built from the last m pairs
- * with `<s, y> > eps*|s|^2`, starting from `<s, y>/|y|^2` times I for the newest pair. Without a pair, it is `I/L`.
+ * L-BFGS: `x+ = x - t*H*∇f(x)`, where t is halved from 1 until the Armijo condition holds. H is built from the last m
+ * pairs with `<s, y> > eps*|s|^2`, starting from `<s, y>/|y|^2` times I for the newest pair. Without a pair, it is
+ * `I/L`.
  * The formulas are pseudocode.
- * Parameters: `m` (memory), `c` (constant of the Armijo condition), `eps` (curvature threshold), `L` (smoothness constant).
+ * Parameters: `m` (memory), `c` (constant of the Armijo condition), `eps` (curvature threshold), `L` (smoothness
+ * constant).
  *
  * @experimental
  * @see Liu and Nocedal (1989), "On the limited memory BFGS method for large scale optimization".

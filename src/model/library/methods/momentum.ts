@@ -12,13 +12,14 @@ import { method } from '../../simulation/defineMethod.js';
 export const heavyBall = method({ title: 'Heavy ball', steps: 'x+ = x - eta*∇f(x) + beta*(x - x-)' });
 
 /**
- * SGD with momentum. With `eta = (1 - beta)*alpha`, it takes steps of size alpha along a moving average of the gradients.
+ * SGD with momentum. With `eta = (1 - beta)*alpha`, it takes steps of size alpha along a moving average of the
+ * gradients.
  * Update: `x+ = x - eta*g(x) + beta*(x - x-)`.
  * Parameters: `eta` (step size), `beta` (momentum).
  *
  * @experimental
- * @see Polyak (1964), "Some methods of speeding up the convergence of iteration methods"; Sebbouh, Gower and Defazio (2021),
- *   arXiv:2006.07867.
+ * @see Polyak (1964), "Some methods of speeding up the convergence of iteration methods"; Sebbouh, Gower and Defazio
+ *   (2021), arXiv:2006.07867.
  */
 export const stochasticHeavyBall = method({
   title: 'SGD with momentum',
@@ -126,7 +127,8 @@ export const fistaWithMomentum = method({
 });
 
 /**
- * The optimized gradient method (OGM), which has the smallest worst-case gap after T iterations. The iterate is the query point.
+ * The optimized gradient method (OGM), which has the smallest worst-case gap after T iterations. The iterate is the
+ * query point.
  * Update: `t0 = 1`; `t+ = (1 + sqrt(1 + (8 if k = T - 1 else 4)*t^2))/2`; `y+ = x - eta*∇f(x)`;
  * `x+ = y+ + (t - 1)/t+*(y+ - y) + t/t+*(y+ - x)`.
  * Parameters: `T` (horizon), `eta` (step size).
@@ -151,8 +153,8 @@ export const optimizedGradient = method({
  * Parameters: `rho` (rate, `1 - 1/sqrt(kappa)`), `L` (smoothness constant).
  *
  * @experimental
- * @see Van Scoy, Freeman and Lynch (2018), "The fastest known globally convergent first-order method for minimizing strongly
- *   convex functions".
+ * @see Van Scoy, Freeman and Lynch (2018), "The fastest known globally convergent first-order method for minimizing
+ *   strongly convex functions".
  */
 export const tripleMomentum = method({
   title: 'Triple momentum',
@@ -163,8 +165,8 @@ export const tripleMomentum = method({
 });
 
 /**
- * The information-theoretic exact method (ITEM), which has the smallest worst-case distance on smooth strongly convex functions.
- * The iterate x is the sequence z of the source, and z is its sequence x.
+ * The information-theoretic exact method (ITEM), which has the smallest worst-case distance on smooth strongly convex
+ * functions. The iterate x is the sequence z of the source, and z is its sequence x.
  * Update: `q = mu/L`; `a+ = ((1 + q)*a + 2*(1 + sqrt((1 + a)*(1 + q*a))))/(1 - q)^2`; `b = a/((1 - q)*a+)`;
  * `d = ((1 - q)^2*a+ - (1 + q)*a)/(2*(1 + q + q*a))`; `y = (1 - b)*x + b*z`; `x+ = (1 - q*d)*x + q*d*y - d/L*∇f(y)`;
  * `z+ = y - ∇f(y)/L`.
@@ -193,8 +195,8 @@ export const informationTheoreticExact = method({
  * Parameters: `L` (smoothness constant), `mu` (strong convexity constant).
  *
  * @experimental
- * @see Golub and Varga (1961), "Chebyshev semi-iterative methods, successive overrelaxation iterative methods, and second order
- *   Richardson iterative methods".
+ * @see Golub and Varga (1961), "Chebyshev semi-iterative methods, successive overrelaxation iterative methods, and
+ *   second order Richardson iterative methods".
  */
 export const chebyshevIteration = method({
   title: 'Chebyshev semi-iteration',

@@ -51,8 +51,8 @@ function muonStep(
 }
 
 /**
- * Muon with the exact polar factor: `X+ = (1 - eta*lambda)*X - eta*U*V^T` for each matrix X, where `U*S*V^T` is the SVD of its
- * momentum.
+ * Muon with the exact polar factor: `X+ = (1 - eta*lambda)*X - eta*U*V^T` for each matrix X, where `U*S*V^T` is the SVD
+ * of its momentum.
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `beta` (momentum; default `0`), `lambda` (weight decay; default `0`).
  *
@@ -97,12 +97,12 @@ function newtonSchulz(
 }
 
 /**
- * Muon with Newton-Schulz steps `Y+ = first*Y + third*Y*Y^T*Y + fifth*Y*(Y^T*Y)^2`, from the momentum divided by its Frobenius
- * norm. The default coefficients move all singular values near 1. With 1.5, -0.5 and 0, the steps converge to the polar factor.
- * The formulas are pseudocode.
- * Parameters: `eta` (step size), `beta` (momentum; default `0`), `lambda` (weight decay; default `0`), `iterations` (number of
- * Newton-Schulz steps; default `5`), `first` (linear coefficient; default `3.4445`), `third` (cubic coefficient; default
- * `-4.775`), `fifth` (quintic coefficient; default `2.0315`).
+ * Muon with Newton-Schulz steps `Y+ = first*Y + third*Y*Y^T*Y + fifth*Y*(Y^T*Y)^2`, from the momentum divided by its
+ * Frobenius norm. The default coefficients move all singular values near 1. With 1.5, -0.5 and 0, the steps converge to
+ * the polar factor. The formulas are pseudocode.
+ * Parameters: `eta` (step size), `beta` (momentum; default `0`), `lambda` (weight decay; default `0`), `iterations`
+ * (number of Newton-Schulz steps; default `5`), `first` (linear coefficient; default `3.4445`), `third` (cubic
+ * coefficient; default `-4.775`), `fifth` (quintic coefficient; default `2.0315`).
  *
  * @experimental
  * @see Jordan and others (2024), "Muon: an optimizer for hidden layers in neural networks".
@@ -120,13 +120,13 @@ export const newtonSchulzMuon = method({
 });
 
 /**
- * Muon as PyTorch implements it. The Newton-Schulz steps are applied to `past*M + current*G`, which by default is Nesterov
- * momentum, and the update of a tall matrix is multiplied by `sqrt(rows/columns)`.
+ * Muon as PyTorch implements it. The Newton-Schulz steps are applied to `past*M + current*G`, which by default is
+ * Nesterov momentum, and the update of a tall matrix is multiplied by `sqrt(rows/columns)`.
  * The formulas are pseudocode.
- * Parameters: `eta` (step size), `beta` (momentum), `lambda` (weight decay; default `0`), `iterations` (number of Newton-Schulz
- * steps; default `5`), `first` (linear coefficient; default `3.4445`), `third` (cubic coefficient; default `-4.775`), `fifth`
- * (quintic coefficient; default `2.0315`), `past` (weight of the momentum M; default `beta`), `current` (weight of the gradient
- * G; default `1 - beta`).
+ * Parameters: `eta` (step size), `beta` (momentum), `lambda` (weight decay; default `0`), `iterations` (number of
+ * Newton-Schulz steps; default `5`), `first` (linear coefficient; default `3.4445`), `third` (cubic coefficient;
+ * default `-4.775`), `fifth` (quintic coefficient; default `2.0315`), `past` (weight of the momentum M; default
+ * `beta`), `current` (weight of the gradient G; default `1 - beta`).
  *
  * @experimental
  * @see Jordan and others (2024), "Muon: an optimizer for hidden layers in neural networks".

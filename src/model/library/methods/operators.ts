@@ -31,8 +31,8 @@ export const extragradient = method({
  * Parameter: `eta` (step size).
  *
  * @experimental
- * @see Gu and Yang (2020), "Tight sublinear convergence rate of the proximal point algorithm for maximal monotone inclusion
- *   problems".
+ * @see Gu and Yang (2020), "Tight sublinear convergence rate of the proximal point algorithm for maximal monotone
+ *   inclusion problems".
  */
 export const resolventIteration = method({
   title: 'Proximal point method for operators',

@@ -17,7 +17,8 @@ function weights({ space: { scalar } }: MethodContext, horizon: number): Scalar[
 }
 
 /**
- * OGM-G, the time reversal of the optimized gradient method. It minimizes the worst-case gradient norm after T iterations.
+ * OGM-G, the time reversal of the optimized gradient method. It minimizes the worst-case gradient norm after T
+ * iterations.
  * Parameters: `eta` (step size), `T` (horizon).
  *
  * @experimental

@@ -6,8 +6,8 @@ import { symmetricPower } from '../../../numerics/spaces/singularValues.js';
 import { method } from '../../simulation/defineMethod.js';
 
 /**
- * Shampoo: `X+ = X - eta*L^(-1/4)*G*R^(-1/4)` for each matrix X, with `L+ = beta*L + G*G^T` and `R+ = beta*R + G^T*G`. If
- * `eps = 0`, the powers are taken on the range.
+ * Shampoo: `X+ = X - eta*L^(-1/4)*G*R^(-1/4)` for each matrix X, with `L+ = beta*L + G*G^T` and `R+ = beta*R + G^T*G`.
+ * If `eps = 0`, the powers are taken on the range.
  * The formulas are pseudocode.
  * Parameters: `eta` (step size), `beta` (decay of L and R, 1 in the source), `eps` (initial diagonal of L and R).
  *

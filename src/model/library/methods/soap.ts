@@ -7,12 +7,13 @@ import type { Scalar } from '../../../numerics/spaces/space.js';
 import { method } from '../../simulation/defineMethod.js';
 
 /**
- * A variant of SOAP: Adam with bias correction in the eigenbases of Shampoo's matrices `L+ = beta2*L + (1 - beta2)*G*G^T`
- * and R. The bases are recomputed in every iteration, and sorted by their eigenvalues. They include the current gradient,
- * whereas the source updates them after the step, by one power iteration every few steps.
+ * A variant of SOAP: Adam with bias correction in the eigenbases of Shampoo's matrices
+ * `L+ = beta2*L + (1 - beta2)*G*G^T` and R. The bases are recomputed in every iteration, and sorted by their
+ * eigenvalues. They include the current gradient, whereas the source updates them after the step, by one power
+ * iteration every few steps.
  * The formulas are pseudocode.
- * Parameters: `alpha` (step size), `beta1` (decay of the first moment), `beta2` (decay of the second moment), `eps` (regularizer
- * of the denominator).
+ * Parameters: `alpha` (step size), `beta1` (decay of the first moment), `beta2` (decay of the second moment), `eps`
+ * (regularizer of the denominator).
  *
  * @experimental
  * @see Vyas et al. (2024), "SOAP: improving and stabilizing Shampoo using Adam", Algorithm 3.

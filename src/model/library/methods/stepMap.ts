@@ -43,8 +43,8 @@ const TESTED_ITERATIONS = [0, 1, 1000];
 const TOLERANCE = 1e-8;
 
 /**
- * Computes the affine map of one iteration of a linear method, by running it from zero and from unit states. The state is the
- * iterate followed by the named variables, which must include everything that the method stores.
+ * Computes the affine map of one iteration of a linear method, by running it from zero and from unit states. The state
+ * is the iterate followed by the named variables, which must include everything that the method stores.
  *
  * @experimental
  * @param stateNames - The names of the state variables, or 'all' for all those of the update rule.

@@ -32,8 +32,8 @@ function limitedMemoryMatrix(space: Space, memory: number, L: Scalar) {
 }
 
 /**
- * L-BFGS with a step size schedule: `x+ = x - eta*H*∇f(x)`. This is online L-BFGS with exact gradients. The first H is `I/L`.
- * The formulas are pseudocode.
+ * L-BFGS with a step size schedule: `x+ = x - eta*H*∇f(x)`. This is online L-BFGS with exact gradients. The first H is
+ * `I/L`. The formulas are pseudocode.
  * Parameters: `eta` (step size), `m` (memory), `L` (smoothness constant).
  *
  * @experimental
@@ -59,11 +59,12 @@ export const scheduledLbfgs = method({
 });
 
 /**
- * L-BFGS with the gradients of SVRG. One iteration is an epoch of N steps `y = y - eta*H*(∇f_S(y) - ∇f_S(x) + ∇f(x))` with
- * random batches S, and returns a random inner iterate. After every P steps, H receives a pair from the means of the last
- * two blocks of P iterates and their gradients on a new batch. The first H is `I/L`.
+ * L-BFGS with the gradients of SVRG. One iteration is an epoch of N steps `y = y - eta*H*(∇f_S(y) - ∇f_S(x) + ∇f(x))`
+ * with random batches S, and returns a random inner iterate. After every P steps, H receives a pair from the means of
+ * the last two blocks of P iterates and their gradients on a new batch. The first H is `I/L`.
  * The formulas are pseudocode.
- * Parameters: `eta` (step size), `N` (epoch length), `m` (memory), `B` (batch size), `P` (steps between pairs), `L` (smoothness constant).
+ * Parameters: `eta` (step size), `N` (epoch length), `m` (memory), `B` (batch size), `P` (steps between pairs), `L`
+ * (smoothness constant).
  *
  * @experimental
  * @see Moritz, Nishihara and Jordan (2016), "A linearly-convergent stochastic L-BFGS algorithm".

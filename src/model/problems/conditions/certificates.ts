@@ -144,7 +144,9 @@ class ChainSearch {
     return [...shortest.values()];
   }
 
-  /** Continues after a step that is raised to a power, by (a_1 + ... + a_m)^p <= m^max(p - 1, 0)*(a_1^p + ... + a_m^p). */
+  /**
+   * Continues after a step that is raised to a power, by (a_1 + ... + a_m)^p <= m^max(p - 1, 0)*(a_1^p + ... + a_m^p).
+   */
   private after(step: Step, exponent: number, others: readonly Factor[], visited: readonly string[]): Chain[] {
     const spread = pow(step.terms.length, Math.max(exponent - 1, 0));
     const start: Chain = { needs: step.needs, labels: step.label ? [step.label] : [], terms: [], length: 1 };

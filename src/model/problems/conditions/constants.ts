@@ -11,7 +11,10 @@ import { conjuncts, isApply, rewrite } from '../../../language/ir/traverse.js';
 /** A condition stays true if an upper bound grows or a lower bound shrinks. Any other constant is exact. */
 export type BoundDirection = 'upper' | 'lower' | 'exact';
 
-/** How a value changes when a constant grows. It is 0 if that is unclear, and undefined if the value does not depend on it. */
+/**
+ * How a value changes when a constant grows. It is 0 if that is unclear, and undefined if the value does not depend on
+ * it.
+ */
 type Trend = 1 | -1 | 0 | undefined;
 
 const opposite = (a: Trend): Trend => a && (-a as Trend);
@@ -46,7 +49,10 @@ function trendOf(expr: Expr, name: string): Trend {
   return trends.every((trend) => trend === undefined) ? undefined : 0;
 }
 
-/** Returns the unit that a constant must have, such as F/X^2 for the L of |∇f(x) - ∇f(y)| <= L*|x - y|, if there is exactly one. */
+/**
+ * Returns the unit that a constant must have, such as F/X^2 for the L of |∇f(x) - ∇f(y)| <= L*|x - y|, if there is
+ * exactly one.
+ */
 export function impliedUnit(name: string, conditions: readonly CheckedCondition[]): Dimension | undefined {
   // Each condition has its own variable objects, so constants are unified by name.
   const parts = conditions

@@ -1,9 +1,14 @@
-/** The inequalities that follow from the certified properties of a problem. Written-out hypotheses are derived from them. */
+/**
+ * The inequalities that follow from the certified properties of a problem. Written-out hypotheses are derived from
+ * them.
+ */
 
 export interface KnownBound {
   /** The properties under which it holds, with the symbols of their constants. */
   readonly needs: readonly string[];
-  /** A bound on one size. A symbol that `needs` lacks is a constant that some scenarios give, such as `largestPartial`. */
+  /**
+   * A bound on one size. A symbol that `needs` lacks is a constant that some scenarios give, such as `largestPartial`.
+   */
   readonly holds: string;
 }
 

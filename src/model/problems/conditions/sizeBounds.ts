@@ -1,8 +1,8 @@
 /**
  * Reads a condition as a bound on one size by a sum of others, such as `mean_i |∇f_i(x) - ∇f(x)|^2 <= a*|∇f(x)|^2 + b`.
  *
- * A size is a quantity that is not negative: a norm, the gap f(x) - f*, or a mean or maximum of such quantities. An inner product
- * counts as one only if it stands alone in its term.
+ * A size is a quantity that is not negative: a norm, the gap f(x) - f*, or a mean or maximum of such quantities. An
+ * inner product counts as one only if it stands alone in its term.
  */
 
 import { type CheckedCondition, COMPONENT } from '../../../language/check/condition.js';

@@ -5,10 +5,11 @@ import type { Field } from '../../../numerics/spaces/space.js';
 import type { FieldFunction, FloatFunction, Objective } from '../problem.js';
 
 /**
- * Builds any objective on R^dim from one implementation for all arithmetics, including float64. It is slower than the other
- * building blocks, which have a float64 kernel.
+ * Builds any objective on R^dim from one implementation for all arithmetics, including float64. It is slower than the
+ * other building blocks, which have a float64 kernel.
  *
- * @param inArithmetic - Returns f and its gradient in the arithmetic `A`. `gradient` overwrites `out`; `x` and `out` have length `dim`.
+ * @param inArithmetic - Returns f and its gradient in the arithmetic `A`. `gradient` overwrites `out`; `x` and `out`
+ *   have length `dim`.
  * @example
  * // f(x) = exp(x), which is its own derivative.
  * generic(1, (A) => ({

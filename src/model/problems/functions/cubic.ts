@@ -5,7 +5,9 @@ import type { Objective, Problem } from '../problem.js';
 import { generic } from './buildingBlock.js';
 import { dot } from './fieldVectors.js';
 
-/** Builds `f(x) = sum_i (curvatures_i/2*x_i^2 + cubic/6*|x_i|^3)`. Its Hessian is Lipschitz with the constant `|cubic|`. */
+/**
+ * Builds `f(x) = sum_i (curvatures_i/2*x_i^2 + cubic/6*|x_i|^3)`. Its Hessian is Lipschitz with the constant `|cubic|`.
+ */
 export function cubicSum(curvatures: readonly number[], cubic: number): Objective {
   return generic(curvatures.length, (A) => {
     const mu = curvatures.map(A.of);
@@ -49,9 +51,9 @@ export const smallest = (A: Field, values: readonly Scalar[]): Scalar =>
 /**
  * Writes `argmin_d (<g, d> + <d, H*d>/2 + M*|d|^3/6)` into `out`, for the diagonal `hessian` H and M > 0.
  *
- * The solution is `d = -(H + s)^-1*g` with `2*s = M*|d|` and `H + s >= 0`. The function `1/|d(s)| - M/(2*s)` is concave and
- * increasing, so Newton's method approaches its root from the left. If g has no component along the smallest eigenvalue, there
- * may be no root (the hard case), and d gets its remaining length along that eigenvector.
+ * The solution is `d = -(H + s)^-1*g` with `2*s = M*|d|` and `H + s >= 0`. The function `1/|d(s)| - M/(2*s)` is concave
+ * and increasing, so Newton's method approaches its root from the left. If g has no component along the smallest
+ * eigenvalue, there may be no root (the hard case), and d gets its remaining length along that eigenvector.
  *
  * @see Nesterov and Polyak (2006), "Cubic regularization of Newton method and its global performance".
  */

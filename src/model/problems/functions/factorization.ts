@@ -6,8 +6,8 @@ import { generic } from './buildingBlock.js';
 import { dot } from './fieldVectors.js';
 
 /**
- * Builds `f(U) = |U*U^T - V*V^T|_F^2/4` for n by `rank` matrices, which are stored row by row. It is nonconvex, and has the
- * minimum 0 at `V*R` for every orthogonal R.
+ * Builds `f(U) = |U*U^T - V*V^T|_F^2/4` for n by `rank` matrices, which are stored row by row. It is nonconvex, and has
+ * the minimum 0 at `V*R` for every orthogonal R.
  */
 export function factorization(V: readonly number[], rank: number): Objective {
   const size = V.length / rank;

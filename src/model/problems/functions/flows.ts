@@ -24,8 +24,8 @@ export const decay =
     A.mul(x, A.exp(A.neg(A.mul(A.of(lambda), t))));
 
 /**
- * Builds the gradient flow of L times a Huber function. It reaches the kink after the time `(|x|/kink - 1)/L`, and then decays
- * exponentially.
+ * Builds the gradient flow of L times a Huber function. It reaches the kink after the time `(|x|/kink - 1)/L`, and then
+ * decays exponentially.
  */
 export const huberFlow =
   (L: number, kink: number): Flow =>
@@ -36,7 +36,9 @@ export const huberFlow =
     return withSignOf(A, x, A.sub(A.abs(x), A.mul(A.of(L * kink), t)));
   };
 
-/** Builds the subgradient flow of `weight*|x - center|`, which moves to the center at constant speed and stays there. */
+/**
+ * Builds the subgradient flow of `weight*|x - center|`, which moves to the center at constant speed and stays there.
+ */
 export const slide =
   (weight: number, center = 0): Flow =>
   (A, x, t) => {
@@ -45,7 +47,10 @@ export const slide =
     return A.compare(A.abs(away), way) <= 0 ? A.of(center) : A.sub(x, withSignOf(A, away, way));
   };
 
-/** Builds the gradient flow of `weight*|x|^power` for power > 2: `|x(t)|^(2 - power)` grows by `weight*power*(power - 2)*t`. */
+/**
+ * Builds the gradient flow of `weight*|x|^power` for power > 2: `|x(t)|^(2 - power)` grows by
+ * `weight*power*(power - 2)*t`.
+ */
 export const powerFlow =
   (weight: number, power: number): Flow =>
   (A, x, t) => {
@@ -57,8 +62,8 @@ export const powerFlow =
   };
 
 /**
- * Builds the subgradient flow of `weight` times {@link minimaxConcave}. It accelerates toward 0, and is stationary beyond
- * `width`.
+ * Builds the subgradient flow of `weight` times {@link minimaxConcave}. It accelerates toward 0, and is stationary
+ * beyond `width`.
  */
 export const penaltyFlow =
   (weight: number, width: number): Flow =>

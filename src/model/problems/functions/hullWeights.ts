@@ -11,11 +11,11 @@ const MOST_CHANGES = 50;
 const ULPS = 256;
 
 /**
- * Returns the weights a in the simplex that minimize `curvature/2*|x - sum_i a_i*points_i|^2 + sum_i a_i*costs_i`, in any
- * arithmetic.
+ * Returns the weights a in the simplex that minimize `curvature/2*|x - sum_i a_i*points_i|^2 + sum_i a_i*costs_i`, in
+ * any arithmetic.
  *
- * This is an active-set method. The support stays affinely independent: a point enters by its reduced cost, and leaves if the
- * minimizer over the affine hull of the support is outside the simplex.
+ * This is an active-set method. The support stays affinely independent: a point enters by its reduced cost, and leaves
+ * if the minimizer over the affine hull of the support is outside the simplex.
  *
  * @see Wolfe (1976), "Finding the nearest point in a polytope", here with costs.
  */

@@ -3,7 +3,8 @@
 import type { Proximal } from '../problem.js';
 
 /**
- * Builds `h(x) = weight*|x|_1` in any dimension, for the field `proximal` of a problem. Its proximal step is soft thresholding.
+ * Builds `h(x) = weight*|x|_1` in any dimension, for the field `proximal` of a problem. Its proximal step is soft
+ * thresholding.
  *
  * @param weight - A number >= 0, in F/X.
  * @example

@@ -45,8 +45,8 @@ function activations(A: Field, layers: readonly Matrix[], inputs: Matrix): Matri
 }
 
 /**
- * Builds the loss of a deep linear network: `f(W) = mean_i |W_l*...*W_1*x_i - y_i|^2/2 + ridge/2*|W|^2`. The vector holds the
- * matrices in order, each row by row.
+ * Builds the loss of a deep linear network: `f(W) = mean_i |W_l*...*W_1*x_i - y_i|^2/2 + ridge/2*|W|^2`. The vector
+ * holds the matrices in order, each row by row.
  */
 export function linearNetwork({ inputs, targets, shapes, ridge }: LinearNetwork): Objective {
   const dim = shapes.reduce((sum, [rows, columns]) => sum + rows * columns, 0);

@@ -92,8 +92,8 @@ export const cosine: Link = {
 };
 
 /**
- * Builds the link function `t^2 + height*sin(t)^2`, with the smoothness constant `2 + 2*height`. It is nonconvex for a height
- * above 1. Up to a height of 4.6, its only stationary point is 0.
+ * Builds the link function `t^2 + height*sin(t)^2`, with the smoothness constant `2 + 2*height`. It is nonconvex for a
+ * height above 1. Up to a height of 4.6, its only stationary point is 0.
  */
 export const waves = (height: number): Link => ({
   value: (t) => t * t + height * Math.sin(t) ** 2,
@@ -122,8 +122,8 @@ export const gaussianDipLink: Link = {
 };
 
 /**
- * The link function `cosh(t) - 1`. It is convex and (1, 1)-smooth: its second derivative is at most 1 plus the size of the
- * first.
+ * The link function `cosh(t) - 1`. It is convex and (1, 1)-smooth: its second derivative is at most 1 plus the size of
+ * the first.
  */
 export const hyperbolicCosine: Link = {
   value: (t) => 2 * Math.sinh(t / 2) ** 2,
@@ -172,8 +172,8 @@ export function absoluteQuadratic(root: number): Link {
 }
 
 /**
- * Builds the minimax concave penalty: `|t| - t^2/(2*width)` for `|t| <= width`, and `width/2` otherwise. It is 1-Lipschitz and
- * `1/width`-weakly convex, with the subgradient 0 at 0.
+ * Builds the minimax concave penalty: `|t| - t^2/(2*width)` for `|t| <= width`, and `width/2` otherwise. It is
+ * 1-Lipschitz and `1/width`-weakly convex, with the subgradient 0 at 0.
  */
 export function minimaxConcave(width: number): Link {
   return {
@@ -191,7 +191,8 @@ export function minimaxConcave(width: number): Link {
 }
 
 /**
- * Builds the link function `|t|^power` for power > 1. Its second derivative at 0 is unbounded for a power below 2, and 0 above.
+ * Builds the link function `|t|^power` for power > 1. Its second derivative at 0 is unbounded for a power below 2, and
+ * 0 above.
  */
 export function absolutePower(power: number): Link {
   return {

@@ -5,7 +5,10 @@ import type { Link } from './links.js';
 /** Above this argument, log cosh is linear in float64. Using the linear form avoids overflow. */
 const LINEAR_FROM = 50;
 
-/** The link function `log(cosh(t/2))`: the mean logistic loss of both labels, minus log 2. It is 1/4-smooth and 1/2-Lipschitz. */
+/**
+ * The link function `log(cosh(t/2))`: the mean logistic loss of both labels, minus log 2. It is 1/4-smooth and
+ * 1/2-Lipschitz.
+ */
 export const logCosh: Link = {
   value(t) {
     const half = Math.abs(t) / 2;

@@ -6,8 +6,8 @@ import { countColumns } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 
 /**
- * Builds `f(x) = t*log(mean_i exp(<a_i, x>/t))`. If the rows sum to 0, it has the minimum 0 at 0. Its smoothness constant is
- * `max_ij |a_i - a_j|^2/(4*t)`, and its Lipschitz constant is `max_i |a_i|`.
+ * Builds `f(x) = t*log(mean_i exp(<a_i, x>/t))`. If the rows sum to 0, it has the minimum 0 at 0. Its smoothness
+ * constant is `max_ij |a_i - a_j|^2/(4*t)`, and its Lipschitz constant is `max_i |a_i|`.
  *
  * @param rows - The n vectors `a_i`, each of length d, in F/X.
  * @param temperature - The number t > 0, in F.

@@ -21,9 +21,9 @@ function slopeOf(p: number, q: number, s: number): number {
 }
 
 /**
- * Builds `mean_i log(1 + exp(-(m_i + <a_i, x>)))` minus its tangent at 0: logistic regression with the minimizer 0 and the
- * minimum 0. Its smoothness constant is a quarter of the largest eigenvalue of `mean_i a_i*a_i^T`. Its Lipschitz constant is
- * `mean_i max(p_i, 1 - p_i)*|a_i|`, with `p_i = 1/(1 + exp(m_i))`.
+ * Builds `mean_i log(1 + exp(-(m_i + <a_i, x>)))` minus its tangent at 0: logistic regression with the minimizer 0 and
+ * the minimum 0. Its smoothness constant is a quarter of the largest eigenvalue of `mean_i a_i*a_i^T`. Its Lipschitz
+ * constant is `mean_i max(p_i, 1 - p_i)*|a_i|`, with `p_i = 1/(1 + exp(m_i))`.
  *
  * @param rows - The n vectors `a_i`: inputs times labels.
  * @param margins - The n margins `m_i` at the minimizer.

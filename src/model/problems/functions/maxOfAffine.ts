@@ -5,8 +5,9 @@ import { countColumns, expectLength } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 
 /**
- * Builds `f(x) = max_i (<a_i, x> - b_i)`. The subgradient is the first active row, and the Lipschitz constant is `max_i |a_i|`.
- * It has the minimum 0 at 0 if no offset is negative and the rows with the offset 0 have 0 in their convex hull.
+ * Builds `f(x) = max_i (<a_i, x> - b_i)`. The subgradient is the first active row, and the Lipschitz constant is
+ * `max_i |a_i|`. It has the minimum 0 at 0 if no offset is negative and the rows with the offset 0 have 0 in their
+ * convex hull.
  *
  * @param rows - The n vectors `a_i`, each of length d, in F/X.
  * @param offsets - The n numbers `b_i`, in F. Default: zeros.

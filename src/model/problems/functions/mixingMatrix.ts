@@ -15,12 +15,12 @@ const GRAIN = 2 ** -50;
 const accuracy = (nodes: number): number => 16 * nodes * Number.EPSILON;
 
 /**
- * Builds a network from the weights of its edges; the diagonal makes each row sum to 1. The matrix is exactly symmetric and
- * doubly stochastic, and the mixing rate `rho = max(|lambda_2|, |lambda_n|)` is rounded up.
+ * Builds a network from the weights of its edges; the diagonal makes each row sum to 1. The matrix is exactly symmetric
+ * and doubly stochastic, and the mixing rate `rho = max(|lambda_2|, |lambda_n|)` is rounded up.
  *
  * @param nodes - The number of nodes, at least 2.
- * @param weight - The weight of the edge between the nodes i < j, counted from 0, or 0 if there is none. The weights at a node
- *   should sum to at most 1.
+ * @param weight - The weight of the edge between the nodes i < j, counted from 0, or 0 if there is none. The weights at
+ *   a node should sum to at most 1.
  * @example
  * mixingMatrix(2, () => 0.25).weights; // [[0.75, 0.25], [0.25, 0.75]]
  */
@@ -71,11 +71,11 @@ export function metropolis(nodes: number, edges: readonly (readonly [number, num
 }
 
 /**
- * Builds the network of MATCHA on a graph. In each iteration, the matchings are active with a mean probability of at most 1/m,
- * and their links have `alpha` times their weights.
+ * Builds the network of MATCHA on a graph. In each iteration, the matchings are active with a mean probability of at
+ * most 1/m, and their links have `alpha` times their weights.
  *
- * Its contraction p is derived in docs/explanation/derivations.md#random-matchings. The probabilities come from a numerical
- * optimizer, so no proof covers that lemma: the audit of `expected-mixing` tests it.
+ * Its contraction p is derived in docs/explanation/derivations.md#random-matchings. The probabilities come from a
+ * numerical optimizer, so no proof covers that lemma: the audit of `expected-mixing` tests it.
  */
 export function withRandomMatchings(graph: Graph, m: number, alpha: number): Declared<Network> {
   const { nodes, weights, constants } = graph;

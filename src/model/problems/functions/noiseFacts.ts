@@ -27,8 +27,8 @@ export function lipschitzOf({ facts }: Problem): number {
 }
 
 /**
- * Removes the bounds that hold for f but perhaps not for its components. The constants that a noise computes from the result
- * are valid for the stochastic gradient of every component.
+ * Removes the bounds that hold for f but perhaps not for its components. The constants that a noise computes from the
+ * result are valid for the stochastic gradient of every component.
  */
 export function eachComponent(problem: Problem): Problem {
   const { lipschitz: _everywhere, 'lipschitz@set': _onSet, smooth: _smooth, ...facts } = problem.facts;

@@ -11,9 +11,9 @@ type Rows = readonly (readonly number[])[];
  * Builds a nonexpansive map T with `T(0) = 0` that maps `points` to `images`, if any nonexpansive map does.
  *
  * `T(x)` is the gradient in y, at (x, 0), of the convex hull of the quadratics
- * `<image_i, y> + |x - point_i|^2/2 + |x|^2/2 + |y|^2`, including one for the origin. They all have the curvature 2, so the hull
- * minus `(|x|^2 + |y|^2)/2` is 1-smooth, and T is nonexpansive for any data. If an image is longer than its point, its quadratic
- * is raised so that 0 stays fixed.
+ * `<image_i, y> + |x - point_i|^2/2 + |x|^2/2 + |y|^2`, including one for the origin. They all have the curvature 2, so
+ * the hull minus `(|x|^2 + |y|^2)/2` is 1-smooth, and T is nonexpansive for any data. If an image is longer than its
+ * point, its quadratic is raised so that 0 stays fixed.
  *
  * @param dim - The dimension, since there may be no points.
  * @see Azagra, Le Gruyer and Mudarra (2021), "Kirszbraun's theorem via an explicit formula".

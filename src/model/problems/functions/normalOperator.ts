@@ -11,8 +11,8 @@ export interface InvariantPlane {
 }
 
 /**
- * Builds the operator `A(x) = N*(x - center)`, where N has the block `[[real, -imaginary], [imaginary, real]]` for each plane.
- * Up to a rotation, these are the monotone normal matrices if `real >= 0`.
+ * Builds the operator `A(x) = N*(x - center)`, where N has the block `[[real, -imaginary], [imaginary, real]]` for each
+ * plane. Up to a rotation, these are the monotone normal matrices if `real >= 0`.
  */
 export function normalOperator(planes: readonly InvariantPlane[], center: readonly number[]): Operator {
   return {
@@ -47,7 +47,8 @@ function multiplied(
 }
 
 /**
- * Multiplies `x - center` by the complex number `by` in plane j, adds the center, and writes these two coordinates into `out`.
+ * Multiplies `x - center` by the complex number `by` in plane j, adds the center, and writes these two coordinates into
+ * `out`.
  */
 export function turned(
   A: Field,
@@ -74,7 +75,8 @@ export function largestModulus(planes: readonly InvariantPlane[]): number {
 }
 
 /**
- * Returns the cocoercivity constant of a {@link normalOperator}: the smallest real part of an inverse eigenvalue, rounded down.
+ * Returns the cocoercivity constant of a {@link normalOperator}: the smallest real part of an inverse eigenvalue,
+ * rounded down.
  */
 export function leastInverse(planes: readonly InvariantPlane[]): number {
   return roundedDown(Math.min(...planes.map((plane) => plane.real / squared(plane))));

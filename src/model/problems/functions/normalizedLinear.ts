@@ -6,8 +6,8 @@ import { generic } from './buildingBlock.js';
 import { dot } from './fieldVectors.js';
 
 /**
- * Builds `f(w) = -<b, w>/sqrt(sum_i s_i*w_i^2 + epsilon)`: a linear unit with a normalized output, whose inputs have the
- * variances s. For `epsilon = 0` it is scale invariant, and undefined at 0.
+ * Builds `f(w) = -<b, w>/sqrt(sum_i s_i*w_i^2 + epsilon)`: a linear unit with a normalized output, whose inputs have
+ * the variances s. For `epsilon = 0` it is scale invariant, and undefined at 0.
  */
 export function normalizedLinear(b: readonly number[], s: readonly number[], epsilon = 0): Objective {
   return generic(b.length, (A) => {

@@ -20,12 +20,12 @@ interface Nearest {
 const ULPS = 16;
 
 /**
- * Builds `f(x) = mu/2*|x|^2 + min_a ((L - mu)/2*|x - sum_i a_i*y_i|^2 + sum_i a_i*b_i)`, where a is in the simplex, `y_0 = 0`
- * and `b_0 = 0`. Its curvature is in [mu, L] for mu of either sign. If mu and all `b_i` are nonnegative, it has the minimum 0 at
- * 0.
+ * Builds `f(x) = mu/2*|x|^2 + min_a ((L - mu)/2*|x - sum_i a_i*y_i|^2 + sum_i
+ * a_i*b_i)`, where a is in the simplex, `y_0 = 0` and `b_0 = 0`. Its curvature is in [mu, L] for mu of either sign. If
+ * mu and all `b_i` are nonnegative, it has the minimum 0 at 0.
  *
- * Such a function interpolates any function of that class at finitely many points. For the value f and the gradient g at x, take
- * `h = g - mu*x`, `y = x - h/(L - mu)` and `b = f - mu/2*|x|^2 - |h|^2/(2*(L - mu))`.
+ * Such a function interpolates any function of that class at finitely many points. For the value f and the gradient g
+ * at x, take `h = g - mu*x`, `y = x - h/(L - mu)` and `b = f - mu/2*|x|^2 - |h|^2/(2*(L - mu))`.
  *
  * @param anchors - The vectors `y_1`, `y_2`, ...
  * @param heights - The numbers `b_1`, `b_2`, ...

@@ -6,9 +6,9 @@ import { generic } from './buildingBlock.js';
 import { dot } from './fieldVectors.js';
 
 /**
- * Builds the loss of robust phase retrieval, `f(x) = mean_i |<a_i, x>^2 - <a_i, signal>^2|`, with the minimum 0 at plus and
- * minus `signal`. Its weak convexity constant is twice the largest eigenvalue of `mean_i a_i*a_i^T`. The subgradient of the
- * absolute value at 0 is 0.
+ * Builds the loss of robust phase retrieval, `f(x) = mean_i |<a_i, x>^2 - <a_i, signal>^2|`, with the minimum 0 at plus
+ * and minus `signal`. Its weak convexity constant is twice the largest eigenvalue of `mean_i a_i*a_i^T`. The
+ * subgradient of the absolute value at 0 is 0.
  *
  * @see Davis and Drusvyatskiy (2019), arXiv:1803.06523.
  */

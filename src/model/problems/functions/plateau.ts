@@ -7,9 +7,9 @@ import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import type { Link } from './links.js';
 
 /**
- * Builds the flattest 1-smooth function of one variable with the PL constant mu. It is `t^2/2` up to `|t| = width`, then has the
- * curvature -1, and then is `mu/2*(|t| + c)^2`, on which the PL inequality is an equality. The last part starts at
- * `2*width - s`, with the derivative `s = width*sqrt(2*mu/(1 + mu))`.
+ * Builds the flattest 1-smooth function of one variable with the PL constant mu. It is `t^2/2` up to `|t| = width`,
+ * then has the curvature -1, and then is `mu/2*(|t| + c)^2`, on which the PL inequality is an equality. The last part
+ * starts at `2*width - s`, with the derivative `s = width*sqrt(2*mu/(1 + mu))`.
  */
 export function plateauLink(mu: number, width: number): Link {
   const over = (A: Field) => {

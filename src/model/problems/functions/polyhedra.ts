@@ -37,8 +37,8 @@ export function maxOfAffineProximal(rows: Rows, offsets: readonly number[]): Pro
 }
 
 /**
- * Builds the indicator of the convex hull of `vertices`, with its Euclidean projection. The last projected point counts as
- * feasible, because rounding could exclude it.
+ * Builds the indicator of the convex hull of `vertices`, with its Euclidean projection. The last projected point counts
+ * as feasible, because rounding could exclude it.
  */
 export function polytope(vertices: Rows): Proximal {
   const over = perField((A) => ({

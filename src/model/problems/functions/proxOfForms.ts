@@ -4,7 +4,8 @@ import { matrices } from '../../../numerics/spaces/matrices.js';
 import type { Objective, Problem } from '../problem.js';
 
 /**
- * Builds the proximal steps of quadratic components with a matrix H and a center b, by solving `(H + 1/step)*y = H*b + x/step`.
+ * Builds the proximal steps of quadratic components with a matrix H and a center b, by solving
+ * `(H + 1/step)*y = H*b + x/step`.
  */
 export function proxOfForms(components: readonly Objective[]): NonNullable<Problem['componentProx']> {
   return (A, i, x, step, out) => {

@@ -5,11 +5,12 @@ import type { FieldFunction, Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';
 
 /**
- * Builds `f(x) = G*max(max_i x_i, |x - x0| - s*sqrt(n))` on R^n, where all coordinates of x0 are s. From x0, no method gets
- * below `G*s` with n subgradients. It is G-Lipschitz, with the minimum 0 at 0. At a tie, the subgradient belongs to the first
- * coordinate.
+ * Builds `f(x) = G*max(max_i x_i, |x - x0| - s*sqrt(n))` on R^n, where all coordinates of x0 are s. From x0, no method
+ * gets below `G*s` with n subgradients. It is G-Lipschitz, with the minimum 0 at 0. At a tie, the subgradient belongs
+ * to the first coordinate.
  *
- * @see Drori and Teboulle (2016), "An optimal variant of Kelley's cutting-plane method", shifted so that the minimizer is 0.
+ * @see Drori and Teboulle (2016), "An optimal variant of Kelley's cutting-plane method", shifted so that the minimizer
+ *   is 0.
  */
 export function resistingMax(n: number, G: number, s: number): Objective {
   return generic(n, (A: Field): FieldFunction => {

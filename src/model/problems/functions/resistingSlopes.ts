@@ -7,7 +7,9 @@ import { pow } from '../../../numerics/pow.js';
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import type { Objective } from '../problem.js';
 
-/** Each affine piece lies this much below the one before it, so that the method meets them in turn in any arithmetic. */
+/**
+ * Each affine piece lies this much below the one before it, so that the method meets them in turn in any arithmetic.
+ */
 const LIFT = 1e-9;
 
 /** The slopes g_i = (a_0, ..., a_{i-1}, b_i, 0, ..., 0). */
@@ -18,11 +20,12 @@ interface Staircase {
 
 /**
  * Returns f(x) = max(0, max_i <g_i, x> - LIFT*i) with unit vectors g_0, ..., g_n, and a start at distance 1 from 0.
- * A method that moves from there by eta_k against the subgradient gets g_0, g_1, ... in turn, and ends as high as it can.
- * A value or a subgradient costs O(n) operations.
+ * A method that moves from there by eta_k against the subgradient gets g_0, g_1, ... in turn, and ends as high as it
+ * can. A value or a subgradient costs O(n) operations.
  *
- * With S_n = 0, s_k = max(S_{k+1}, sqrt(eta_k)), d_k = eta_k/s_k and S_k = s_k + d_k, <g_j, g_i> = 1 - e_j for all i > j, where
- * e_0 = (S_0 - 1/S_0^3)/s_0 and e_{k+1} s_{k+1} = e_k (s_k - d_k). The start is a sum of the g_k with weights S_0 d_k.
+ * With S_n = 0, s_k = max(S_{k+1}, sqrt(eta_k)), d_k = eta_k/s_k and S_k = s_k + d_k, <g_j, g_i> = 1 - e_j for all i >
+ * j, where e_0 = (S_0 - 1/S_0^3)/s_0 and e_{k+1} s_{k+1} = e_k (s_k - d_k). The start is a sum of the g_k with weights
+ * S_0 d_k.
  */
 export function resistingSlopes(steps: readonly number[]): {
   readonly objective: Objective;

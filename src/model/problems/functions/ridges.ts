@@ -7,8 +7,9 @@ import type { Objective } from '../problem.js';
 import { type Link, square } from './links.js';
 
 /**
- * Builds the sum of ridge functions `f(x) = sum_i weight_i*link(<a_i, x> - b_i)`, such as least squares or logistic regression.
- * If the link is c-smooth and no weight is negative, f has the smoothness constant `c*largestCurvature(rows, weights)`.
+ * Builds the sum of ridge functions `f(x) = sum_i weight_i*link(<a_i, x> - b_i)`, such as least squares or logistic
+ * regression. If the link is c-smooth and no weight is negative, f has the smoothness constant
+ * `c*largestCurvature(rows, weights)`.
  *
  * @param rows - The n vectors `a_i`, each of length d, in 1/X.
  * @param offsets - The n numbers `b_i`. Default: zeros.
@@ -72,7 +73,8 @@ export function ridges(
 }
 
 /**
- * Builds `f(x) = sum_i weights_i*link(x_i)`. If the link is c-smooth, f has the smoothness constant `c*max_i |weights_i|`.
+ * Builds `f(x) = sum_i weights_i*link(x_i)`. If the link is c-smooth, f has the smoothness constant
+ * `c*max_i |weights_i|`.
  *
  * @param weights - One weight for each of the d coordinates.
  * @example

@@ -8,8 +8,8 @@ import type { Objective } from '../problem.js';
 import { dot } from './fieldVectors.js';
 
 /**
- * Applies the Householder reflection `x - 2*v*<v, x>/|v|^2` to x in place. Unlike a stored matrix, it is orthogonal to the
- * precision of any arithmetic.
+ * Applies the Householder reflection `x - 2*v*<v, x>/|v|^2` to x in place. Unlike a stored matrix, it is orthogonal to
+ * the precision of any arithmetic.
  */
 export function reflect(A: Field, v: readonly Scalar[], x: Scalar[]): void {
   const factor = A.div(A.mul(A.of(2), dot(A, v, x)), dot(A, v, v));

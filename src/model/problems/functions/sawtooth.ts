@@ -5,9 +5,9 @@ import type { FieldFunction, Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';
 
 /**
- * Builds an L-smooth nonconvex function of one variable whose derivative is a sawtooth. The derivative is `L*(x + u)` for x < 0.
- * On each of `teeth` intervals of length `period`, it falls from `L*u` at the rate L and rises again; afterward it is constant.
- * If `period <= 2*u`, the function has the minimum 0 at -u.
+ * Builds an L-smooth nonconvex function of one variable whose derivative is a sawtooth. The derivative is `L*(x + u)`
+ * for x < 0. On each of `teeth` intervals of length `period`, it falls from `L*u` at the rate L and rises again;
+ * afterward it is constant. If `period <= 2*u`, the function has the minimum 0 at -u.
  *
  * @see Abbaszadehpeivasti, de Klerk and Zamani (2022), arXiv:2104.05468.
  */

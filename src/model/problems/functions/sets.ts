@@ -46,8 +46,8 @@ export function boxSet(low: readonly number[], high: readonly number[]): Proxima
 }
 
 /**
- * The indicator of the probability simplex in any dimension, for the field `proximal` of a problem. Its Euclidean projection is
- * `max(x - theta, 0)`, where theta is found by sorting.
+ * The indicator of the probability simplex in any dimension, for the field `proximal` of a problem. Its Euclidean
+ * projection is `max(x - theta, 0)`, where theta is found by sorting.
  *
  * @see Held, Wolfe and Crowder (1974), "Validation of subgradient optimization".
  */

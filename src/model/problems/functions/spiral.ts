@@ -8,8 +8,8 @@ import { generic } from './buildingBlock.js';
 export const SPIRAL = { strength: 0.5, turn: 8 };
 
 /**
- * Builds `f(x) = weight*r^2*(1 + a*cos(theta + b*log(r)))` in polar coordinates: a valley that winds infinitely often around its
- * minimizer. {@link SPIRAL} has a and b.
+ * Builds `f(x) = weight*r^2*(1 + a*cos(theta + b*log(r)))` in polar coordinates: a valley that winds infinitely often
+ * around its minimizer. {@link SPIRAL} has a and b.
  */
 export function spiral(weight: number): Objective {
   return generic(2, (A) => {

@@ -6,8 +6,8 @@ import { expectLength } from '../expectLength.js';
 import type { Objective } from '../problem.js';
 
 /**
- * Builds `f = sum_i weights_i*pieces_i/divisor`. The division is done in the arithmetic of the run, since float64 cannot
- * represent 1/n.
+ * Builds `f = sum_i weights_i*pieces_i/divisor`. The division is done in the arithmetic of the run, since float64
+ * cannot represent 1/n.
  *
  * @param pieces - The n objectives, all of the same dimension.
  * @param weights - The n weights. Default: ones.
@@ -73,8 +73,8 @@ export function sumObjective(
 }
 
 /**
- * Builds the mean of objectives, such as the `objective` of a problem from its `components`. The division is done in the
- * arithmetic of the run.
+ * Builds the mean of objectives, such as the `objective` of a problem from its `components`. The division is done in
+ * the arithmetic of the run.
  *
  * @throws {@link DefinitionError} if there is no piece, or the dimensions differ.
  * @example

@@ -5,8 +5,8 @@ import type { Objective } from '../problem.js';
 import { generic } from './buildingBlock.js';
 
 /**
- * Builds the function of one variable with `f(0) = f'(0) = 0` whose second derivative is `flat` between `kink` and `2*kink`, and
- * `steep` elsewhere. It is `steep`-smooth, and `flat`-strongly convex if `flat` is positive.
+ * Builds the function of one variable with `f(0) = f'(0) = 0` whose second derivative is `flat` between `kink` and
+ * `2*kink`, and `steep` elsewhere. It is `steep`-smooth, and `flat`-strongly convex if `flat` is positive.
  */
 export function threeSlopes(steep: number, flat: number, kink: number): Objective {
   return generic(1, (A) => {

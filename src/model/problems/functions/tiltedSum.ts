@@ -14,7 +14,10 @@ export interface TiltedSum {
   readonly start: readonly number[];
 }
 
-/** Builds a mean of strongly convex diagonal quadratics whose gradients at the common `minimizer` differ by the `linearTerms`. */
+/**
+ * Builds a mean of strongly convex diagonal quadratics whose gradients at the common `minimizer` differ by the
+ * `linearTerms`.
+ */
 export function tiltedSum({ curvatures, linearTerms, minimizer, start }: TiltedSum): ScenarioProblem {
   const tilts = cancelling(linearTerms);
   const means = start.map((_, j) => curvatures.reduce((sum, row) => sum + row[j], 0) / curvatures.length);

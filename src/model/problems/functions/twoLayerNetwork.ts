@@ -7,7 +7,8 @@ import { dot } from './fieldVectors.js';
 
 /**
  * Builds the loss of regression with one hidden layer of `width` units:
- * `f(a, W) = mean_i (sum_h a_h*tanh(<w_h, x_i>) - y_i)^2/2 + ridge/2*|(a, W)|^2`. The vector holds a, and then the rows of W.
+ * `f(a, W) = mean_i (sum_h a_h*tanh(<w_h, x_i>) - y_i)^2/2 + ridge/2*|(a, W)|^2`. The vector holds a, and then the rows
+ * of W.
  */
 export function twoLayerNetwork(
   inputs: readonly (readonly number[])[],

@@ -25,8 +25,8 @@ export function largestDual(norm: Norm, m: number, n: number): number {
 }
 
 /**
- * Builds the oracle that minimizes `<g, s>` over a norm's unit ball, for matrices with this number of `rows`, stored row by row. The result is 0
- * wherever an entry or a singular value of g is 0.
+ * Builds the oracle that minimizes `<g, s>` over a norm's unit ball, for matrices with this number of `rows`, stored
+ * row by row. The result is 0 wherever an entry or a singular value of g is 0.
  */
 export function steepestIn(norm: Norm, rows: number): Steepest {
   if (norm === 'spectral')

@@ -9,9 +9,9 @@ import { componentMinimum } from './componentMinimum.js';
 type ComponentSampler = (i: number, x: Vector, out: Vector, stream: Stream) => void;
 
 /**
- * out = the gradient of component i, counted from 0, plus the problem's noise. The noise is that of g(x) with f_i in place
- * of f. If g(x) is the gradient of a random component j, the noise is ∇f_j(x) - ∇f(x), provided that it is transferable.
- * A worker with its own examples samples a mini-batch of them.
+ * out = the gradient of component i, counted from 0, plus the problem's noise. The noise is that of g(x) with f_i in
+ * place of f. If g(x) is the gradient of a random component j, the noise is ∇f_j(x) - ∇f(x), provided that it is
+ * transferable. A worker with its own examples samples a mini-batch of them.
  */
 export const componentSample = defineOracle<ComponentSampler>({
   title: 'stochastic gradients of its components',

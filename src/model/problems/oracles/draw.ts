@@ -15,7 +15,9 @@ import {
   type Sampler,
 } from '../oracleDefinition.js';
 
-/** A random function: a component f_i, or f + <xi, .> for additive noise xi. It stays the same until the next `draw`. */
+/**
+ * A random function: a component f_i, or f + <xi, .> for additive noise xi. It stays the same until the next `draw`.
+ */
 export interface Sample extends Evaluated {
   draw(stream: Stream): void;
   /** out = the stochastic gradient of component i for this sample. */

@@ -1,4 +1,7 @@
-/** Reads the assumptions of a theorem: `μ-strongly convex`, `bounded-variance(σ^2)`, or a formula in the author's symbols. */
+/**
+ * Reads the assumptions of a theorem: `μ-strongly convex`, `bounded-variance(σ^2)`, or a formula in the author's
+ * symbols.
+ */
 
 import { GREEK } from '../../../common/greek.js';
 import { ownValue } from '../../../common/suggestions.js';

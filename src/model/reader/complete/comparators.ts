@@ -1,6 +1,6 @@
 /**
- * Finds the arbitrary points that a claim about a method compares the iterates with, such as the u of a regret bound. Each
- * becomes a variable of the method whose initial value an adversary chooses.
+ * Finds the arbitrary points that a claim about a method compares the iterates with, such as the u of a regret bound.
+ * Each becomes a variable of the method whose initial value an adversary chooses.
  */
 
 import {

@@ -8,7 +8,10 @@ import type { Property } from './assumptions.js';
 import { type Relation, sidesOf } from './relations.js';
 import { checkNumbers, printed, symbolOf } from './scalars.js';
 
-/** For a property of each component: the equivalent assumption whose constant is the mean or the extreme of their constants. */
+/**
+ * For a property of each component: the equivalent assumption whose constant is the mean or the extreme of their
+ * constants.
+ */
 const AGGREGATES: Readonly<Record<string, Readonly<Record<string, Pick<Property, 'name' | 'target'>>>>> = {
   smooth: { max: { name: 'smooth', target: 'each' }, mean: { name: 'mean-smooth' } },
   'strongly-convex': { min: { name: 'strongly-convex', target: 'each' } },

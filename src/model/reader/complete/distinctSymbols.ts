@@ -168,7 +168,10 @@ export function distinguishSymbols(
   };
 }
 
-/** Returns the letters that an inequality has with and without the counter, if they are arbitrary sequences of the method. */
+/**
+ * Returns the letters that an inequality has with and without the counter, if they are arbitrary sequences of the
+ * method.
+ */
 function limitsOfOwnSequences(method: readonly Source[], where: readonly Source[]): string[] {
   const lines = flattened(method.flatMap(parseStatements));
   const relations = lines.length > 0 ? where.flatMap(parseRelations) : [];
@@ -191,7 +194,9 @@ function limitsOfOwnSequences(method: readonly Source[], where: readonly Source[
     });
 }
 
-/** Returns the v of the hypothesis `E[v_t | x_t] = ∇f(x_t)`, or the G of `E[G(x, ξ)] = ∇f(x)`, if no line defines it. */
+/**
+ * Returns the v of the hypothesis `E[v_t | x_t] = ∇f(x_t)`, or the G of `E[G(x, ξ)] = ∇f(x)`, if no line defines it.
+ */
 export function stochasticGradientName(method: readonly Source[], hypotheses: readonly Source[]): string | undefined {
   if (method.length === 0) return undefined;
   const relations = hypotheses.flatMap((source) => (source.text.includes('@') ? [] : parseRelations(source)));

@@ -1,4 +1,6 @@
-/** Reads where a point lies, and at which points an assumption holds. The only sets are the space and the feasible set. */
+/**
+ * Reads where a point lies, and at which points an assumption holds. The only sets are the space and the feasible set.
+ */
 
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import type { Expr, ExprOf, UpdateRule } from '../../../language/ir/nodes.js';

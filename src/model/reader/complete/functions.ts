@@ -1,4 +1,7 @@
-/** Reads the definitions that say what the objective is made of: `F = f + h`, `f = 1/n Σ f_i`, `F(x) = E[f(x, ξ)]` and `f ∈ F_L`. */
+/**
+ * Reads the definitions that say what the objective is made of: `F = f + h`, `f = 1/n Σ f_i`, `F(x) = E[f(x, ξ)]` and
+ * `f ∈ F_L`.
+ */
 
 import { ownValue } from '../../../common/suggestions.js';
 import { offsetOf } from '../../../language/check/targets.js';

@@ -5,7 +5,10 @@ import { allNodes, bareName, type Node } from '../../../language/syntax/ast.js';
 import type { Relation } from './relations.js';
 import { symbolOf } from './scalars.js';
 
-/** Returns the symbols that the claims use as points, in the order of the text, and then the vectors that `where` declares. */
+/**
+ * Returns the symbols that the claims use as points, in the order of the text, and then the vectors that `where`
+ * declares.
+ */
 export function pointsOf(
   claims: readonly Node[],
   isDeclared: (name: string) => boolean,
@@ -42,7 +45,10 @@ const isVectorDeclaration = (relation: Relation): boolean =>
   !relation.set.isDomain &&
   relation.set.sizes.map(bareName).join() === 'd';
 
-/** The engines test a lemma as a method that stays at its initial points. The first is the problem's, and the others are arbitrary. */
+/**
+ * The engines test a lemma as a method that stays at its initial points. The first is the problem's, and the others are
+ * arbitrary.
+ */
 export const stationaryMethod = ([first, ...others]: readonly string[]): string[] => [
   ...(others.length > 0 ? [`any ${others.map((name) => `${name}0`).join(', ')}`] : []),
   ...[first, ...others].map((name) => `${name}+ = ${name}`),

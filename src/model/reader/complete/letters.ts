@@ -200,7 +200,9 @@ function expectIndexKept({ parsed, equations, conditions }: SortedTheorem): void
   }
 }
 
-/** Rejects `h = 0` next to `prox(eta*h, x)`, and any other value for a function or a matrix that the problem provides. */
+/**
+ * Rejects `h = 0` next to `prox(eta*h, x)`, and any other value for a function or a matrix that the problem provides.
+ */
 function expectNoOracleName(
   { rule, equations, conditions, system, parsed }: SortedTheorem,
   relations: readonly Relation[],

@@ -49,7 +49,9 @@ export function undefinedSymbols(sorted: SortedTheorem): UndefinedSymbols {
   return { symbols, steps, lacksScale, isInUse: (name) => isDefined(sorted, name) || ofProblem.includes(name) };
 }
 
-/** Returns the symbols of conditions such as `|∇f(x_0)|^2 <= G^2 + 1`. One such as `eta <= 1/L` is only about numbers. */
+/**
+ * Returns the symbols of conditions such as `|∇f(x_0)|^2 <= G^2 + 1`. One such as `eta <= 1/L` is only about numbers.
+ */
 function symbolsOfProblemConditions(sorted: SortedTheorem): string[] {
   const { relations, variables } = sorted.parsed;
   const definitions = relations.filter(({ kind, left }) => kind === 'equation' && left.kind === 'name');

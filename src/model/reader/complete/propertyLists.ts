@@ -27,7 +27,9 @@ interface Subject {
 /** The names of the objective, the regularizer and the mixing matrix. */
 const SUBJECTS = ['f', 'h', 'W'];
 
-/** Splits `each f_i is convex` or `h convex` into the words of the subject, if there is one, and those of the property. */
+/**
+ * Splits `each f_i is convex` or `h convex` into the words of the subject, if there is one, and those of the property.
+ */
 function splitSubject(phrase: readonly string[]): { words?: readonly string[]; predicate: readonly string[] } {
   const verb = indexOfKeyword(phrase, 'is');
   if (verb >= 0) return { words: phrase.slice(0, verb), predicate: phrase.slice(verb + 1) };
@@ -53,7 +55,8 @@ function splitAtAnd(phrase: readonly string[]): (readonly string[])[] {
 /**
  * A subject applies to all properties up to the next subject.
  *
- * @throws {@link FormulaError} for an item that is no property, or if it is not clear to which items a restriction applies.
+ * @throws {@link FormulaError} for an item that is no property, or if it is not clear to which items a restriction
+ *   applies.
  */
 export function parsePropertyList(list: Source, parse = parseExpression, counter?: string): NamedAssumption[] {
   const sourceOf = (phrase: readonly string[]): Source => ({ text: phrase.join(' '), where: list.where });

@@ -19,7 +19,8 @@ export class Quantifiers {
   /**
    * Tests whether a relation is the quantifier of other formulas, and so no hypothesis of its own.
    *
-   * @throws {@link FormulaError} if it leaves some terms of a sequence in the method undefined, or its scope is unclear.
+   * @throws {@link FormulaError} if it leaves some terms of a sequence in the method undefined, or its scope is
+   *   unclear.
    */
   absorbs(relation: Relation): boolean {
     const index = this.indexOf(relation);
@@ -194,7 +195,9 @@ export class Quantifiers {
       );
   }
 
-  /** Tests whether an equation in a range of iterations, with the equations of single terms, defines a whole sequence. */
+  /**
+   * Tests whether an equation in a range of iterations, with the equations of single terms, defines a whole sequence.
+   */
   private definesAllTerms({ left }: Relation, quantifier: Relation, index: string): boolean {
     const limits = limitsOf(quantifier, index);
     if (!limits) return false;

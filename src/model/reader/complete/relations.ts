@@ -42,7 +42,10 @@ export type Equation = Extract<Relation, { kind: 'equation' | 'draw' }>;
 export const isEquation = (relation: Relation): relation is Equation =>
   relation.kind === 'equation' || relation.kind === 'draw';
 
-/** Tests for `η_0 = 1` next to a rule `η_k = 1/k`. If the rule uses η_0, as `η_k = η_0/k` does, that is a constant instead. */
+/**
+ * Tests for `η_0 = 1` next to a rule `η_k = 1/k`. If the rule uses η_0, as `η_k = η_0/k` does, that is a constant
+ * instead.
+ */
 export function isSpecialValue(
   { left }: Equation,
   all: readonly Equation[],

@@ -53,7 +53,10 @@ export function symbolsIn(node: Node): string[] {
 
 const MATHEMATICAL = ['pi', 'Infinity', 'inf'];
 
-/** Checks a formula in which every symbol is a number. Returns undefined if it has a vector, a sum or an unknown function. */
+/**
+ * Checks a formula in which every symbol is a number. Returns undefined if it has a vector, a sum or an unknown
+ * function.
+ */
 export function checkNumbers(node: Node, isFunction: (name: string) => boolean = () => false): Expr | undefined {
   const isOfNumbers = (part: Node): boolean => {
     if (part.kind === 'name') return symbolOf(part) !== undefined;

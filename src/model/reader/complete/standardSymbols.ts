@@ -68,7 +68,9 @@ export function withStandardSymbols({ standardSymbols, ...given }: TheoremSpec<R
   };
 }
 
-/** Returns the standard constants that `where` limits, as `L/mu <= 10` does, although no assumption is of their kind. */
+/**
+ * Returns the standard constants that `where` limits, as `L/mu <= 10` does, although no assumption is of their kind.
+ */
 function limitedConstants(sorted: SortedTheorem): string[] {
   const { spec, parsed, given, conditions } = sorted;
   if (parsed.subject !== 'method' || spec.strict) return [];
@@ -93,7 +95,10 @@ function mayBeOwnSymbol(sorted: SortedTheorem, name: string): boolean {
   return isParameter || relationsOf(sorted).some((relation) => abbreviates(relation, name));
 }
 
-/** A method that is given by its name takes a parameter from the hypotheses, even if it has a default such as lambda = 0. */
+/**
+ * A method that is given by its name takes a parameter from the hypotheses, even if it has a default such as lambda =
+ * 0.
+ */
 function withStatedParameters(spec: TheoremSpec<Rules>): TheoremSpec<Rules> {
   const { method } = spec;
   if (!method || typeof method === 'string' || !('init' in method)) return spec;

@@ -161,7 +161,9 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
   };
 }
 
-/** Moves the averages and the limits of initial values out of a method, and gives each such initial value its parameter. */
+/**
+ * Moves the averages and the limits of initial values out of a method, and gives each such initial value its parameter.
+ */
 function separateHypotheses(method: RuleNode, where: readonly Relation[][], claims: readonly ClaimNode[]) {
   const formulas = [...where.flat().flatMap(sidesOf), ...claims.flatMap(claimNodes)];
   const nodes = [

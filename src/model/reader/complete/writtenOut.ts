@@ -235,7 +235,9 @@ class AssumptionReader {
     return count;
   }
 
-  /** Tests for another link of the same chain, another moment, or a limit such as `mu > 0` on a constant of the formula. */
+  /**
+   * Tests for another link of the same chain, another moment, or a limit such as `mu > 0` on a constant of the formula.
+   */
   private isOwnHypothesis(other: Relation, formula: Relation): boolean {
     if (this.candidates.includes(other)) {
       const isLink = other.span.from < formula.span.to && formula.span.from < other.span.to;
@@ -268,7 +270,10 @@ class AssumptionReader {
   }
 }
 
-/** A mean of 0 says nothing about the past. In `E[g_k] = ∇f(x_k)` the condition is implied, because the right side is random. */
+/**
+ * A mean of 0 says nothing about the past. In `E[g_k] = ∇f(x_k)` the condition is implied, because the right side is
+ * random.
+ */
 function expectConditionalMean(relation: Relation, condition: Expr): void {
   const isRandom = (part: Expr): boolean =>
     part.op === 'oracle' || (part.op !== 'statistic' && part.args.some(isRandom));
@@ -337,7 +342,10 @@ function curvatureBoundOf({ left: lesser, right: greater }: NodeOf<'binary'>): P
   return { name: isNegative ? 'weakly-convex' : 'strongly-convex', constants: [constant] };
 }
 
-/** An upper bound L on the curvature is smoothness only together with the lower bound -L. Otherwise it gives only the descent lemma. */
+/**
+ * An upper bound L on the curvature is smoothness only together with the lower bound -L. Otherwise it gives only the
+ * descent lemma.
+ */
 function withSmoothness(
   found: readonly (Property | string)[],
   given: readonly (Property | string)[],

@@ -35,7 +35,9 @@ export function multiplesOf(symbol: string, { value, isStrict }: Limit): Propose
   };
 }
 
-/** Shapes with values in (0, 1], in the iteration n = k + 1: a power with a sudden drop, then also jitter and one peak. */
+/**
+ * Shapes with values in (0, 1], in the iteration n = k + 1: a power with a sudden drop, then also jitter and one peak.
+ */
 const FALLING = {
   text: 'n^(-decay)*(1 if n <= milestone else drop)',
   ranges: { decay: '[0, 1]', drop: '(0, 1]', milestone: '1..40' },

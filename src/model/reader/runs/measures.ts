@@ -1,4 +1,7 @@
-/** The measures that a theorem refers to by name, such as `gap`. A measure is computed from the run after each iteration. */
+/**
+ * The measures that a theorem refers to by name, such as `gap`. A measure is computed from the run after each
+ * iteration.
+ */
 
 import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
 import { measuredVariable, type RunDeclarations, runScope } from '../../../language/check/theoremScope.js';

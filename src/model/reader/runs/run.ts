@@ -1,8 +1,8 @@
 /**
  * The names that a theorem about the runs of a method may use.
  *
- * A "schedule" is a parameter of the method, which may depend on k. A "sequence" is a recurrence that the theorem defines
- * under `where`. A "flow" is a method in continuous time, such as x' = -∇f(x).
+ * A "schedule" is a parameter of the method, which may depend on k. A "sequence" is a recurrence that the theorem
+ * defines under `where`. A "flow" is a method in continuous time, such as x' = -∇f(x).
  */
 
 import type { Definitions } from '../../../language/check/definitions.js';

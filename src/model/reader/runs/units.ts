@@ -25,7 +25,10 @@ export function unitsOfMethod(run: Run, withFamilies: (expr: Expr) => Expr): Uni
   return units;
 }
 
-/** Returns the units of the parameters that follow from their use, in this order: the method, the claims, the hypotheses. */
+/**
+ * Returns the units of the parameters that follow from their use, in this order: the method, the claims, the
+ * hypotheses.
+ */
 export function unitsOfParameters(
   units: UnitInference,
   claims: readonly Pick<CheckedClaim, 'left' | 'right'>[],

@@ -1,4 +1,7 @@
-/** Reads the values that a theorem only limits, such as delays `0 <= τ_k <= τ` and points `u_t ∈ X`. A claim is about all of them. */
+/**
+ * Reads the values that a theorem only limits, such as delays `0 <= τ_k <= τ` and points `u_t ∈ X`. A claim is about
+ * all of them.
+ */
 
 import { GRADIENT_NAMES } from '../../../language/check/samples.js';
 import { offsetOf } from '../../../language/check/targets.js';
@@ -38,8 +41,8 @@ const shapeOf = ({ name, subscripts }: NameNode): string =>
  * Removes the relations that limit a value without an equation, and groups them by that value.
  *
  * @param isAboutNumbers - Whether the theorem is a lemma about sequences, in which `a_0 ∈ ℝ` is a parameter.
- * @throws {@link FormulaError} unless all limits of a family are about its one general term. A monotone sequence may also
- *   have limits on its first term.
+ * @throws {@link FormulaError} unless all limits of a family are about its one general term. A monotone sequence may
+ *   also have limits on its first term.
  */
 export function takeArbitrary(
   text: SystemText,
@@ -323,7 +326,10 @@ function limitIn(
   return { side, value: afterFirst(side, undefined, value), isStrict, isOfTerm: false };
 }
 
-/** Replaces the sequence of `η_t = η` by its constant, unless some of its terms have another equation or lie outside a range. */
+/**
+ * Replaces the sequence of `η_t = η` by its constant, unless some of its terms have another equation or lie outside a
+ * range.
+ */
 export function dropConstantSequences(text: SystemText): void {
   const lines = text.lines.filter(
     ({ left, ...line }) =>

@@ -1,6 +1,7 @@
 /**
  * Brings every conditional expectation of a system to the form `E_k[...]` or `E_{k,j}[...]`, and refuses a condition
- * that may mean something else. `E_k` is conditional on the run up to x_k, and `E_{k,j}` on that up to the inner step j.
+ * that may mean something else. `E_k` is conditional on the run up to x_k, and `E_{k,j}` on that up to the inner step
+ * j.
  */
 
 import { FILTRATIONS } from '../../../language/check/claim.js';

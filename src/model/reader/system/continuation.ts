@@ -1,4 +1,6 @@
-/** Selects the runs in which a recursive inequality has a solution. Next to `a_k >= 0`, its upper limit may be negative. */
+/**
+ * Selects the runs in which a recursive inequality has a solution. Next to `a_k >= 0`, its upper limit may be negative.
+ */
 
 import { apply, HORIZON, literal, NOWHERE, reference, SCALAR } from '../../../language/ir/build.js';
 import type { Expr, Variable } from '../../../language/ir/nodes.js';

@@ -1,4 +1,7 @@
-/** Finds the objective of a system, its components and its population. An example of a data set is the index of a component. */
+/**
+ * Finds the objective of a system, its components and its population. An example of a data set is the index of a
+ * component.
+ */
 
 import { proximalFactors } from '../../../language/check/calls.js';
 import { isOptimalValue } from '../../../language/check/references.js';
@@ -49,8 +52,8 @@ export function dropSampleSpaces(text: SystemText, counter: string): void {
 }
 
 /**
- * Draws the examples of a data set from the components 1 to `count`, and makes a supremum around the left side of a claim an
- * arbitrary value. Returns whether there is a population.
+ * Draws the examples of a data set from the components 1 to `count`, and makes a supremum around the left side of a
+ * claim an arbitrary value. Returns whether there is a population.
  */
 export function drawExamples(text: SystemText, count: string): boolean {
   const examples = new Set(secondArguments(text));

@@ -1,6 +1,6 @@
 /**
- * Brings the names and indices of a system to their standard form: every index is a subscript, a variable has all its indices
- * in every use, and each name has one meaning.
+ * Brings the names and indices of a system to their standard form: every index is a subscript, a variable has all its
+ * indices in every use, and each name has one meaning.
  */
 
 import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
@@ -29,7 +29,10 @@ export function joinPrimes(text: SystemText): void {
   text.rewrite(rule);
 }
 
-/** Turns the superscripts that are indices into subscripts, and `b^2 = c` into `b = sqrt(c)`. Returns the names of such roots. */
+/**
+ * Turns the superscripts that are indices into subscripts, and `b^2 = c` into `b = sqrt(c)`. Returns the names of such
+ * roots.
+ */
 export function lowerSuperscripts(text: SystemText): string[] {
   const targets = text.entries.flatMap(({ kind, left }) =>
     kind !== 'inequality' && left.kind === 'power' && left.base.kind === 'name'
@@ -217,7 +220,9 @@ function isRestarted(symbol: string, targets: readonly NameNode[], outer: readon
   });
 }
 
-/** Adds the counter to each variable that changes between iterations without having it as an index, as in `x+ = x - g`. */
+/**
+ * Adds the counter to each variable that changes between iterations without having it as an index, as in `x+ = x - g`.
+ */
 export function addCounter(text: SystemText, counter: string): void {
   const { lines } = text;
   const hasCounter = ({ subscripts }: NameNode): boolean =>
@@ -285,7 +290,8 @@ function expectOneLoop(draw: Line, lines: readonly Line[], counter: string): voi
 }
 
 /**
- * Renames the variables that share a letter: the constant of `η_t = η` becomes etaBase, and the x_{i,r,j} beside x_r becomes xLocal.
+ * Renames the variables that share a letter: the constant of `η_t = η` becomes etaBase, and the x_{i,r,j} beside x_r
+ * becomes xLocal.
  *
  * @param families - The left sides of the equations and of the arbitrary families.
  */

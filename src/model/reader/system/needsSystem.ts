@@ -1,6 +1,6 @@
 /**
- * Decides from the syntax alone whether a method is a system of indexed equations. Every other method is an update rule,
- * which has one counter, at most one further index, and only numbers and vectors as values.
+ * Decides from the syntax alone whether a method is a system of indexed equations. Every other method is an update
+ * rule, which has one counter, at most one further index, and only numbers and vectors as values.
  */
 
 import { ownValue } from '../../../common/suggestions.js';
@@ -170,7 +170,10 @@ function findArbitraryFamily(method: readonly Relation[], where: readonly Relati
   );
 }
 
-/** Looks for a method that only updates the copies or the coordinates x_{i,k}. An update rule has one vector as its iterate. */
+/**
+ * Looks for a method that only updates the copies or the coordinates x_{i,k}. An update rule has one vector as its
+ * iterate.
+ */
 function findOnlyFamily(lines: readonly Relation[]): Located | undefined {
   const isUpdate = (line: Relation): boolean =>
     scriptsOf(line.left)?.head.mark === '+' || steppedSymbols([line]).length > 0;

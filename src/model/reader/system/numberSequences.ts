@@ -1,4 +1,7 @@
-/** Recognizes a lemma about sequences of numbers, whose method is a recursion such as `a_{k+1} <= (1 - c/k)*a_k + b/k^2`. */
+/**
+ * Recognizes a lemma about sequences of numbers, whose method is a recursion such as
+ * `a_{k+1} <= (1 - c/k)*a_k + b/k^2`.
+ */
 
 import { isOracleName } from '../../../language/check/calls.js';
 import { GRADIENT_NAMES } from '../../../language/check/samples.js';
@@ -22,7 +25,10 @@ export function sequenceTerm(node: Node): SequenceTerm | undefined {
   return symbol ? { node, symbol, offset } : undefined;
 }
 
-/** For an inequality with several terms of one sequence, returns the latest ones. A term that is alone on its side is preferred. */
+/**
+ * For an inequality with several terms of one sequence, returns the latest ones. A term that is alone on its side is
+ * preferred.
+ */
 export function latestTerms(relation: Relation): SequenceTerm[] {
   if (relation.kind !== 'inequality') return [];
   const bound = nodesIn([relation]).flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : []));

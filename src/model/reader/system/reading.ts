@@ -32,7 +32,10 @@ export function systemTexts(
   };
 }
 
-/** The range of an index follows a line of the method. A definition and a draw have it in the subscript, as in `z_{i <= n}`. */
+/**
+ * The range of an index follows a line of the method. A definition and a draw have it in the subscript, as in
+ * `z_{i <= n}`.
+ */
 function equationText(
   defined: Variable,
   { pattern, value }: Equation,

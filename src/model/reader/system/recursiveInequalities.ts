@@ -1,4 +1,7 @@
-/** Reads `a_{k+1} <= F(a_k)` as a line that chooses a_{k+1} in an interval, and the initial values that only have limits. */
+/**
+ * Reads `a_{k+1} <= F(a_k)` as a line that chooses a_{k+1} in an interval, and the initial values that only have
+ * limits.
+ */
 
 import { bareName, type Node, nameNode } from '../../../language/syntax/ast.js';
 import { isFreeIn } from '../../../language/syntax/extent.js';
@@ -28,7 +31,8 @@ export interface GeneralLimit {
 /**
  * Replaces the recursive inequalities of each sequence, and the limits of its general term, by one line.
  *
- * @throws {@link FormulaError} unless the latest term is alone on one side, and all these limits hold in all iterations.
+ * @throws {@link FormulaError} unless the latest term is alone on one side, and all these limits hold in all
+ *   iterations.
  */
 export function chooseRecursiveTerms(text: SystemText): GeneralLimit[] {
   const recursion = text.entries.find((entry) => isRecursiveInequality(entry, text.entries));

@@ -1,6 +1,7 @@
 /**
- * Gives each stochastic gradient and each compression the indices that identify its random numbers. Equal indices mean the same
- * sample. A sample with a name has exactly its written indices. A call such as g(x) or C(v) has those of its argument.
+ * Gives each stochastic gradient and each compression the indices that identify its random numbers. Equal indices mean
+ * the same sample. A sample with a name has exactly its written indices. A call such as g(x) or C(v) has those of its
+ * argument.
  */
 
 import { plural } from '../../../common/layout.js';
@@ -46,8 +47,8 @@ interface Place {
 type Call = NodeOf<'call' | 'derivative'>;
 
 /**
- * Adds `g_k = ∇f(x_k; ξ_k)` if the method leaves g_k undefined, as an update rule may. Without a conditional expectation,
- * nothing says that g_k is random.
+ * Adds `g_k = ∇f(x_k; ξ_k)` if the method leaves g_k undefined, as an update rule may. Without a conditional
+ * expectation, nothing says that g_k is random.
  */
 export function defineGradient(text: SystemText, counter: string, assumed: readonly Relation[]): void {
   if (!text.nodes.some(({ kind }) => kind === 'conditionalMean')) return;

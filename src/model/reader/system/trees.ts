@@ -80,7 +80,9 @@ function isBefore(index: Node, other: Node): boolean {
   return a?.symbol !== undefined && a.symbol === b?.symbol && a.offset < b.offset;
 }
 
-/** Returns the indices along which some equations step: the k of `x_{k+1} = ...`, and the i of `w_i = w_{i-1} - ...`. */
+/**
+ * Returns the indices along which some equations step: the k of `x_{k+1} = ...`, and the i of `w_i = w_{i-1} - ...`.
+ */
 export function steppedSymbols(lines: readonly Relation[]): string[] {
   const uses = nodesIn(lines).flatMap((node) => scriptsOf(node) ?? []);
   const symbols = lines.flatMap(({ left }) => {

@@ -16,7 +16,10 @@ export interface Environment {
   vector(expr: Expr): Code<Vector> | undefined;
 }
 
-/** Compiles the IR to operations of a `Space`, which work in float64, in high precision, on moments and on a Gram matrix. */
+/**
+ * Compiles the IR to operations of a `Space`, which work in float64, in high precision, on moments and on a Gram
+ * matrix.
+ */
 export interface Compiler {
   readonly builder: Builder;
   readonly environment: Environment;

@@ -29,13 +29,18 @@ export function isOverCoordinates({ index, args: [, , body] }: ExprOf<'reduce'>)
   return selects(['entry']) && !selects(['variable', 'oracle']) && !isOfHistory;
 }
 
-/** Compiles an expression for the dense evaluator. The parts that read the run are compiled as usual, and become its inputs. */
+/**
+ * Compiles an expression for the dense evaluator. The parts that read the run are compiled as usual, and become its
+ * inputs.
+ */
 export function compileDense(compiler: Compiler, expr: Expr): Code<DenseValue> {
   const inputs = new Map<Variable, Code<DenseValue>>([
     [DIMENSION, (run) => run.scalar.of(run.space.coordinates.read(run.start).length)],
   ]);
   const inputsByKey = new Map<string, Variable>();
-  /** Replaces each largest proper part that reads the run by an input, unless it uses a `bound` index of an outer node. */
+  /**
+   * Replaces each largest proper part that reads the run by an input, unless it uses a `bound` index of an outer node.
+   */
   const extractInputs = (part: Expr, bound: ReadonlySet<Variable>): Expr => {
     if (part.op === 'variable' && (bound.has(part.variable) || part.variable === DIMENSION)) return part;
     const isIndependent = ![...freeVariables(part)].some((variable) => bound.has(variable));

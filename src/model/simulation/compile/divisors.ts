@@ -1,4 +1,6 @@
-/** Finds the divisors of an update rule that are the same in all iterations, so that a test case can avoid their zeros. */
+/**
+ * Finds the divisors of an update rule that are the same in all iterations, so that a test case can avoid their zeros.
+ */
 
 import { mapLeaves, symbolic } from '../../../language/ir/formula.js';
 import type { Expr, UpdateRule } from '../../../language/ir/nodes.js';

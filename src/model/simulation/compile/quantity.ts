@@ -82,7 +82,10 @@ export function compileQuantity(expr: Expr, rounding?: Expr): (view: RunView) =>
   };
 }
 
-/** Returns the parameters among some variables as functions of the iteration. A constant of the theorem wins over one of the method. */
+/**
+ * Returns the parameters among some variables as functions of the iteration. A constant of the theorem wins over one of
+ * the method.
+ */
 function parameterValues(uses: readonly Reference[], { scope, parameters, space }: RunView): Record<string, unknown> {
   const given: Record<string, unknown> = { k: (k: number) => space.scalar.of(k) };
   for (const { variable, span, type } of uses) {

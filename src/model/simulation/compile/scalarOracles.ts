@@ -1,4 +1,6 @@
-/** Compiles the oracle calls that return a scalar: function values, optimal values, mixing weights and line searches. */
+/**
+ * Compiles the oracle calls that return a scalar: function values, optimal values, mixing weights and line searches.
+ */
 
 import { oracleIndices } from '../../../language/ir/build.js';
 import type { ExprOf } from '../../../language/ir/nodes.js';

@@ -1,8 +1,10 @@
 /**
- * Makes the calls of a random oracle agree within an iteration, wherever they occur: in sums, in cases or in separate lines.
+ * Makes the calls of a random oracle agree within an iteration, wherever they occur: in sums, in cases or in separate
+ * lines.
  *
- * Equal calls have one answer, which is stored. Stochastic gradients with equal subscripts use one sample, which is stored
- * if it is needed at several points or for several components. A call that shares nothing goes straight to its oracle.
+ * Equal calls have one answer, which is stored. Stochastic gradients with equal subscripts use one sample, which is
+ * stored if it is needed at several points or for several components. A call that shares nothing goes straight to its
+ * oracle.
  */
 
 import { oracleIndices, sampledComponent } from '../../../language/ir/build.js';

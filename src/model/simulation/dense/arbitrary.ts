@@ -1,10 +1,14 @@
-/** Takes the arbitrary values of indexed equations from a table in the test case, so that the search can change them. */
+/**
+ * Takes the arbitrary values of indexed equations from a table in the test case, so that the search can change them.
+ */
 
 import type { Arbitrary } from '../../../language/syntax/ast.js';
 import { pow } from '../../../numerics/pow.js';
 import type { Stream } from '../../../numerics/random.js';
 
-/** Each position is between 0, the lower end of a range, and 1. Indices are grouped in blocks that get the same value. */
+/**
+ * Each position is between 0, the lower end of a range, and 1. Indices are grouped in blocks that get the same value.
+ */
 export const ARBITRARY_FIELDS = { count: '1..24', positions: '[0, 1]^count', block: '1..4' } as const;
 
 export interface ArbitraryTable {
@@ -25,9 +29,11 @@ const LOWER_END: ArbitraryTable = { positions: [0], block: 1 };
 const UPPER_END: ArbitraryTable = { positions: [1], block: 1 };
 
 /**
- * Returns the table of one value. In half of the test cases, the recursive inequalities hold with equality in every iteration.
+ * Returns the table of one value. In half of the test cases, the recursive inequalities hold with equality in every
+ * iteration.
  *
- * @param isAfterRun - Whether the value only continues a run. The s_k of `r_{k+1} <= r_k - s_k` then leaves the most room.
+ * @param isAfterRun - Whether the value only continues a run. The s_k of `r_{k+1} <= r_k - s_k` then leaves the most
+ *   room.
  */
 export function tableFor(table: ArbitraryTable, { recursiveEnd }: Arbitrary, isAfterRun: boolean): ArbitraryTable {
   if (!recursiveEnd) return isAfterRun ? LOWER_END : table;

@@ -1,6 +1,6 @@
 /**
- * Sums and multiples of float64 points, at least one of which is the answer of an oracle. They are computed in the buffer
- * of that answer, and give the same bits and count the same work as the generic code.
+ * Sums and multiples of float64 points, at least one of which is the answer of an oracle. They are computed in the
+ * buffer of that answer, and give the same bits and count the same work as the generic code.
  */
 
 import { countWork } from '../../../common/work.js';

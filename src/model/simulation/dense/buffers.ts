@@ -105,7 +105,9 @@ function copyFloats(to: number[], from: Float64Array): void {
   for (; i < length; i++) to[i] = from[i];
 }
 
-/** V8 stores the numbers of a list without boxes only if the code that makes it has never made a list of anything else. */
+/**
+ * V8 stores the numbers of a list without boxes only if the code that makes it has never made a list of anything else.
+ */
 function unboxedFloats(length: number): number[] {
   const floats = [Number.NaN];
   while (floats.length < length) floats.push(Number.NaN);

@@ -1,7 +1,8 @@
 /**
  * Sums and multiples of vectors in float64. They give the same bits and count the same work as the generic code.
  *
- * Allocating takes longer than adding, so an operand that nothing else refers to is overwritten. It is called temporary.
+ * Allocating takes longer than adding, so an operand that nothing else refers to is overwritten. It is called
+ * temporary.
  */
 
 import { countWork } from '../../../common/work.js';
@@ -50,7 +51,10 @@ export const addingFloatVectors = (temporary: Temporary): Operation => combining
 export const signatureOf = ({ primitive, args }: ExprOf<'apply'>): string =>
   args.map(({ type }) => type.kind).join(` ${primitive} `);
 
-/** Returns a function that makes the operation of a node, if that is a sum or a multiple of vectors. Its result is temporary. */
+/**
+ * Returns a function that makes the operation of a node, if that is a sum or a multiple of vectors. Its result is
+ * temporary.
+ */
 export function floatVectorOperation(expr: ExprOf<'apply'>): ((temporary: Temporary) => Operation) | undefined {
   switch (signatureOf(expr)) {
     case 'vector add vector':
@@ -72,7 +76,9 @@ export function floatVectorOperation(expr: ExprOf<'apply'>): ((temporary: Tempor
 /** A factor and a vector. */
 type Multiple = readonly [number, Floats];
 
-/** Sums multiples of vectors pairwise, as a row of a mixing matrix needs it. Four terms take one pass over the entries. */
+/**
+ * Sums multiples of vectors pairwise, as a row of a mixing matrix needs it. Four terms take one pass over the entries.
+ */
 export function sumMultiples(first: number, last: number, term: (i: number) => DenseValue): DenseValue {
   const multiple = term as unknown as (i: number) => Multiple;
   const sum = (from: number, to: number): Floats => {

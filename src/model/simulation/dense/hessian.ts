@@ -16,8 +16,8 @@ export const impliesHessian = (problem: Problem): boolean =>
   isQuadratic(problem) || Object.keys(problem.facts).some((fact) => TWICE_DIFFERENTIABLE.includes(fact.split('@')[0]));
 
 /**
- * A continuous Hessian is that of either piece at a knot, so |x| counts as x at 0. With the usual derivative 0, a gradient
- * such as ±|x| would have the derivative 0 there.
+ * A continuous Hessian is that of either piece at a knot, so |x| counts as x at 0. With the usual derivative 0, a
+ * gradient such as ±|x| would have the derivative 0 there.
  */
 const differentiatingIn = perField((A) => {
   const { field, jacobian } = differentiating(A);

@@ -1,4 +1,6 @@
-/** Stores the members of one definition by their indices, so that all members of an iteration can be dropped at once. */
+/**
+ * Stores the members of one definition by their indices, so that all members of an iteration can be dropped at once.
+ */
 
 import type { DenseValue } from '../../../numerics/denseValues.js';
 

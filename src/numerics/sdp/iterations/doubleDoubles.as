@@ -47,8 +47,8 @@ function zeros(): v128 {
 }
 
 /**
- * Numbers high + low with about 32 digits, for the last iterations of degenerate programs, where the condition number of the Schur
- * complement grows like the square of the inverse gap. Two are computed at once.
+ * Numbers high + low with about 32 digits, for the last iterations of degenerate programs, where the condition number
+ * of the Schur complement grows like the square of the inverse gap. Two are computed at once.
  *
  * source  Dekker, "A floating-point technique for extending the available precision", Numer. Math. 18 (1971); inner
  *         products as in Ogita, Rump & Oishi, "Accurate sum and dot product", SIAM J. Sci. Comput. 26 (2005)

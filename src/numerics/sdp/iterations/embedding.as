@@ -25,7 +25,7 @@ const STUCK = 1e-6;
  *
  *   A^T y - S - c tau = 0,   b tau - A u - s = 0,   c . u - b . y - kappa = 0,   X, S >= 0;  s, y, tau, kappa >= 0
  *
- * of  max c . u, A u + s = b, X = mat(u) >= 0  and its dual  min b . y, S = mat(A^T y - c) >= 0. It always has a strictly
+ * of max c . u, A u + s = b, X = mat(u) >= 0 and its dual min b . y, S = mat(A^T y - c) >= 0. It always has a strictly
  * feasible start, needs no feasible one of the problem, and ends with tau > 0 at a solution or with kappa > 0 at a ray
  * that proves the problem or its dual infeasible; with neither, there is no pair of solutions without a gap.
  *
@@ -34,8 +34,8 @@ const STUCK = 1e-6;
  *
  * source  Xu, Hung & Ye, "A simplified homogeneous and self-dual linear programming algorithm", Ann. Oper. Res. 62
  *         (1996); Mehrotra, SIAM J. Optim. 2 (1992); de Klerk, Roos & Terlaky, Oper. Res. Lett. 20 (1997); Todd, Toh &
- *         Tutuncu, SIAM J. Optim. 8 (1998) on the directions; Carpenter, Lustig, Mulvey & Shanno, SIAM J. Optim. 3 (1993) on
- *         repeated corrections
+ *         Tutuncu, SIAM J. Optim. 8 (1998) on the directions; Carpenter, Lustig, Mulvey & Shanno, SIAM J. Optim. 3
+ *         (1993) on repeated corrections
  */
 @final
 export class Embedding {

@@ -7,8 +7,8 @@ import { Program } from './program';
 const ROUNDS = 16;
 
 /**
- * Scales A, b and c in place until the largest entries of rows and columns are near 1. An unknown G_ij has the size t_i t_j, which keeps
- * the cone.
+ * Scales A, b and c in place until the largest entries of rows and columns are near 1. An unknown G_ij has the size t_i
+ * t_j, which keeps the cone.
  *
  * @param columns  overwritten with what each column was multiplied by
  * @param rows     the same for the rows

@@ -7,7 +7,10 @@ import { Program } from './program';
 import { Schur } from './schur';
 import { Sparse } from './sparse';
 
-/** X and the free scalars, the multipliers, S as packed coefficients, and the slacks, 0 on equalities: a point or a direction. */
+/**
+ * X and the free scalars, the multipliers, S as packed coefficients, and the slacks, 0 on equalities: a point or a
+ * direction.
+ */
 @final
 export class Point {
   u: Floats;
@@ -57,14 +60,15 @@ const REFINEMENTS = 3;
 const PROGRESS = 0.25;
 
 /**
- * The linear system of a search direction, linearized as by Helmberg, Rendl, Vanderbei & Wolkowicz, Kojima, Shindoh & Hara,
- * and Monteiro (HKM):
+ * The linear system of a search direction, linearized as by Helmberg, Rendl, Vanderbei & Wolkowicz, Kojima, Shindoh &
+ * Hara, and Monteiro (HKM):
  *
  *   dX + (X dS S^-1 + S^-1 dS X) / 2 = E,    ds + t dy = e,
  *   A^T dy - dS = r  (dS = 0 on free scalars),    A du + ds = p.
  *
- * Elimination leaves the Schur complement M = (<A_i, X A_j S^-1>) + diag(t) on the rows, bordered by the columns B of the
- * free scalars, which need neither a split nor a bound. M is positive definite where the equalities are independent.
+ * Elimination leaves the Schur complement M = (<A_i, X A_j S^-1>) + diag(t) on the rows, bordered by the columns B of
+ * the free scalars, which need neither a split nor a bound. M is positive definite where the equalities are
+ * independent.
  */
 @final
 export class Newton {

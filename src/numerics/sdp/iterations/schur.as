@@ -7,9 +7,10 @@ import { Program } from './program';
 import { Sparse } from './sparse';
 
 /**
- * The Schur complement M_ij = <A_i, X A_j Q> over the Gram parts of all rows. Each is written as a short sum of l r^T with sparse l and r:
- * a condition on two points has its entries in the rows and columns of two gradients, however many steps lie between. X A_j Q then
- * costs n^2 for each term, and its product with A_i as much as A_i has entries, for which rows are sorted by falling numbers of them.
+ * The Schur complement M_ij = <A_i, X A_j Q> over the Gram parts of all rows. Each is written as a short sum of l r^T
+ * with sparse l and r: a condition on two points has its entries in the rows and columns of two gradients, however many
+ * steps lie between. X A_j Q then costs n^2 for each term, and its product with A_i as much as A_i has entries, for
+ * which rows are sorted by falling numbers of them.
  *
  * source  Fujisawa, Kojima & Nakata, "Exploiting sparsity in primal-dual interior-point methods for semidefinite
  *         programming", Math. Program. 79 (1997)

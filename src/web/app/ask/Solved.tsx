@@ -1,4 +1,6 @@
-/** Displays the answer to a query such as "f(x) - f* <= ?": the inferred formula, and the worst cases that support it. */
+/**
+ * Displays the answer to a query such as "f(x) - f* <= ?": the inferred formula, and the worst cases that support it.
+ */
 
 import type { AskFound } from '../../session/askProtocol.js';
 import type { RunState } from '../engine.js';

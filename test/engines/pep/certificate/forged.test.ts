@@ -1,4 +1,6 @@
-/** Tampers with a valid certificate file. The checker must reject the result, or verify the same statement as before. */
+/**
+ * Tampers with a valid certificate file. The checker must reject the result, or verify the same statement as before.
+ */
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';

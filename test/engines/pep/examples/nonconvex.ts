@@ -3,7 +3,8 @@ import type { Family } from './example.js';
 /**
  * What smooth Lojasiewicz functions satisfy beyond the two inequalities, for each a up to 2 mu/(2 L + mu).
  *
- * source  Rubbens, Hendrickx & Taylor, A constructive approach to strengthen algebraic descriptions of function and operator classes, 2025
+ * source Rubbens, Hendrickx & Taylor, A constructive approach to strengthen algebraic descriptions of function and
+ * operator classes, 2025
  */
 const strengthened = (a: string): string[] => [
   'smooth(L)',

@@ -67,7 +67,8 @@ describe('a worst case', () => {
   it.each([1e-9, 1e-6, 0.1, 0.9, 1 - 1e-6, 1 - 1e-9])('is known to nine digits where mu/L = %f', (mu) => {
     for (const [claim, eta] of [0, 2].flatMap((index) => [0.1, 1].map((step) => [index, step] as const))) {
       const found = answer(underTest, { horizon: 3, claim, symbols: { L: 1, mu, eta } });
-      // The bounds are attained. Steps of 1/L leave 1 - mu/L of the distance, which has the digits that the constants have.
+      // The bounds are attained. Steps of 1/L leave 1 - mu/L of the distance, which has the digits that the constants
+      // have.
       const digits = eta === 1 ? (6 * Number.EPSILON) / (1 - mu) : 0;
       expect(found.worst.status).toBe('solved');
       expect(Math.abs(ratio(found.worst) - 1)).toBeLessThan(1e-9 + digits);

@@ -1,4 +1,6 @@
-/** Tests that scenarios/survey/results/lean.json is about the files that the export writes now. It does not run Lean. */
+/**
+ * Tests that scenarios/survey/results/lean.json is about the files that the export writes now. It does not run Lean.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../../../src/engines/proofs/lean/records.js';

@@ -1,4 +1,6 @@
-/** Tests that the export to Lean refuses, with a reason, the proofs that the checker accepts but it cannot translate. */
+/**
+ * Tests that the export to Lean refuses, with a reason, the proofs that the checker accepts but it cannot translate.
+ */
 import { describe, expect, it } from 'vitest';
 import { checkProof } from '../../../../src/engines/proofs/checker/check.js';
 import { readStatement } from '../../../../src/engines/proofs/checker/statement.js';

@@ -1,7 +1,10 @@
 import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
 import { theorem } from '../../../../src/model/reader/theorem.js';
 
-/** With the step chosen for T the average of T iterates is within D G / sqrt(T), the last one only within log T times that. */
+/**
+ * With the step chosen for T the average of T iterates is within D G / sqrt(T), the last one only within log T times
+ * that.
+ */
 export default theorem({
   title: 'SGD, convex and Lipschitz: the last of T iterates',
   source: 'notes: false on purpose',

@@ -1,7 +1,10 @@
 import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
 import { theorem } from '../../../../src/model/reader/theorem.js';
 
-/** Away from x* the components disagree by more than there: eta <= 1/L and a floor of eta sigma^2 / mu are for bounded variance. */
+/**
+ * Away from x* the components disagree by more than there: eta <= 1/L and a floor of eta sigma^2 / mu are for bounded
+ * variance.
+ */
 export default theorem({
   title: 'SGD on a finite sum, with the variance at the minimizer',
   source: 'notes: false on purpose',

@@ -1,4 +1,7 @@
-/** Compares SVRG, SAGA, conjugate gradients, Barzilai-Borwein and natural gradient with plain code for their definitions. */
+/**
+ * Compares SVRG, SAGA, conjugate gradients, Barzilai-Borwein and natural gradient with plain code for their
+ * definitions.
+ */
 import { describe, expect, it } from 'vitest';
 import { tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.js';
 import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.js';

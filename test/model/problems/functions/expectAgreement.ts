@@ -8,7 +8,9 @@ import type { Field, Scalar } from '../../../../src/numerics/spaces/space.js';
 import { expectClose } from '../../../support/expectClose.js';
 
 const A = precise as unknown as Field;
-/** Step of central differences with 60 digits: their error is about STEP^2 f'''/6, and 10^-60 |f| / STEP by rounding. */
+/**
+ * Step of central differences with 60 digits: their error is about STEP^2 f'''/6, and 10^-60 |f| / STEP by rounding.
+ */
 const STEP = 2 ** -64;
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Computes the terms of a method by taking its equations literally. It imports nothing, and knows no convention: a term is
- * the initial point, or the first equation that fits its indices gives it.
+ * Computes the terms of a method by taking its equations literally. It imports nothing, and knows no convention: a term
+ * is the initial point, or the first equation that fits its indices gives it.
  *
  * The problem is the mean of f_1(x) = x^2/2 + x and f_2(x) = x^2 - x, from x = 2. A sample selects one of the two.
  */
@@ -42,8 +42,8 @@ function compile(formula: string): (scope: object) => number {
 }
 
 /**
- * @param lines - Equations such as `x_{k+1} = x_{k} - ∇f(x_{k}; ξ_{k})`. The iteration is the first index of a term, and a
- *   name without an equation is a sample.
+ * @param lines - Equations such as `x_{k+1} = x_{k} - ∇f(x_{k}; ξ_{k})`. The iteration is the first index of a term,
+ *   and a name without an equation is a sample.
  * @param first - The index of the initial point.
  * @returns The mean square of a formula in iteration k. It is NaN if the equations leave a term open.
  */

@@ -1,4 +1,7 @@
-/** One spelling has one meaning: a text is read as it was meant, or is refused with a correction that gives that reading. */
+/**
+ * One spelling has one meaning: a text is read as it was meant, or is refused with a correction that gives that
+ * reading.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { describeSuggestion } from '../../../../src/common/edits.js';

@@ -1,4 +1,7 @@
-/** The statements that were once misread. Each is refused, or gets its true verdict, and so does the form that a refusal shows. */
+/**
+ * The statements that were once misread. Each is refused, or gets its true verdict, and so does the form that a refusal
+ * shows.
+ */
 
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../../src/api/check.js';

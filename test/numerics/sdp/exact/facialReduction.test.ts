@@ -60,7 +60,8 @@ describe('dualFace', () => {
   });
 
   it('finds recession directions, along which the slack matrix must vanish', () => {
-    // |g_1 - g_2|^2 <= 2 <g_0, g_1> with |g_0| <= 1: g_1 and g_2 may grow together, away from g_0, so S (e_1 + e_2) = 0.
+    // |g_1 - g_2|^2 <= 2 <g_0, g_1> with |g_0| <= 1: g_1 and g_2 may grow together, away from g_0.
+    // So S (e_1 + e_2) = 0.
     const constraints = [
       below('start', form([[0, 0, 1]], [], -1)),
       below(
