@@ -32,13 +32,6 @@ function eigenvaluesOf(matrix: Rows): Eigenvalue[] {
   });
 }
 
-/** Returns the moduli of the eigenvalues of a square matrix, in ascending order. */
-export function eigenvalueModuli(matrix: Rows): number[] {
-  return eigenvaluesOf(matrix)
-    .map(([re, im]) => Math.hypot(re, im))
-    .sort((a, b) => a - b);
-}
-
 /**
  * Permutes a matrix into block triangular form, and returns the diagonal blocks, which together have its eigenvalues.
  * The blocks are the strongly connected components of the graph of nonzero entries.

@@ -68,6 +68,12 @@ describe('invalid command lines', () => {
     expect(status).toBe(0);
     for (const name of ['list', 'show', 'check', 'run', 'replay', 'new', 'builtins', 'verify', 'cluster'])
       expect(stdout).toMatch(new RegExp(`^ +${name} `, 'm'));
-    expect(stdout.match(/(?<=^ {2})[a-z-]+(?= {2})/gm)?.slice(0, 4)).toEqual(['survey', 'check', 'reproduce', 'run']);
+    expect(stdout.match(/(?<=^ {2})[a-z-]+(?= {2})/gm)?.slice(0, 4)).toEqual([
+      'survey',
+      'check',
+      'reproduce',
+      'replay',
+    ]);
+    expect(stdout.split(/^Experimental.*/m)[1]).toMatch(/^ {2}run /m);
   });
 });

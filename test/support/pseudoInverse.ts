@@ -1,7 +1,11 @@
-/** The Moore-Penrose inverse, by ml-matrix. Singular values below 1e-12 times the largest entry count as 0. */
-import { Matrix, pseudoInverse as ofMatrix } from 'ml-matrix';
+/** The Moore-Penrose inverse. That of ml-matrix may not terminate on a matrix of deficient rank. */
+import { product, type Rows, transpose } from '../../src/model/library/computations/vectors.js';
+import { plainDecomposition } from '../../src/numerics/spaces/singularValues.js';
 
-export function pseudoInverse(rows: readonly (readonly number[])[]): number[][] {
-  const A = new Matrix(rows.map((row) => [...row]));
-  return ofMatrix(A, 1e-12 * Matrix.abs(A).max()).to2DArray();
+export function pseudoInverse(A: Rows): number[][] {
+  const { U, values, V } = plainDecomposition(A);
+  return product(
+    V.map((row) => row.map((v, j) => (values[j] > 0 ? v / values[j] : 0))),
+    transpose(U),
+  );
 }

@@ -38,9 +38,9 @@ describe('boundlab run', () => {
     ]);
   });
 
-  it('accepts --workers, --quiet and --alpha without effect', async () => {
+  it('accepts --workers and --quiet without effect', async () => {
     const given = ['run', GD, '--steps', '2'];
-    expect(await boundlab([...given, '--workers', '2', '--quiet', '--alpha', '1e-9'])).toEqual(await boundlab(given));
+    expect(await boundlab([...given, '--workers', '2', '--quiet'])).toEqual(await boundlab(given));
   });
 
   it('reports the exact expectation in addition to the sample mean', async () => {

@@ -3,12 +3,7 @@ import { precise } from '../../../src/numerics/arithmetic.js';
 import { stream } from '../../../src/numerics/random.js';
 import { matrices } from '../../../src/numerics/spaces/matrices.js';
 import type { Field } from '../../../src/numerics/spaces/space.js';
-import {
-  eigenvalueModuli,
-  largestEigenvalue,
-  realEigenvalues,
-  smallestEigenvalue,
-} from '../../../src/numerics/spectrum.js';
+import { largestEigenvalue, realEigenvalues, smallestEigenvalue } from '../../../src/numerics/spectrum.js';
 import { expectClose } from '../../support/expectClose.js';
 
 describe('matrices', () => {
@@ -66,24 +61,11 @@ describe('matrices', () => {
 });
 
 describe('eigenvalues', () => {
-  it('agree with closed forms of symmetric and rotating matrices', () => {
+  it('agree with the closed form of a symmetric matrix', () => {
     realEigenvalues([
       [2, 1],
       [1, 2],
     ]).forEach((value, i) => expectClose(value, [1, 3][i], { scale: 3 }));
-    expectClose(
-      eigenvalueModuli([
-        [0, -2],
-        [2, 0],
-      ])[1],
-      2,
-      { scale: 2 },
-    );
-    eigenvalueModuli([
-      [0, 1, 0],
-      [0, 0, 1],
-      [8, 0, 0],
-    ]).forEach((value) => expectClose(value, 2, { scale: 8, ulps: 256 }));
   });
 
   it('are bounded outwards by the largest and smallest of a symmetric matrix', () => {
