@@ -15,7 +15,7 @@ export type { Compressor, FieldFunction, FloatFunction, Network, Noise, Objectiv
  *
  *     { dim: 1, start: [1], minimizer: [0], minimum: 0, objective, facts: { convex: [], smooth: [1], ... } }
  *
- * `objective` computes f and its gradient. `facts` has the constants of each assumption, here mu = 1 and L = 1.
+ * `objective` computes f and its gradient. `facts` has the constants of each assumption, such as L = 1.
  */
 export interface Problem extends ProblemData, ProvidedParts<typeof definitions> {}
 
