@@ -22,3 +22,12 @@ it('refuses a condition on another function in a claim about stability', () => {
     });
   expect(read).toThrow('need not hold for the empirical risk');
 });
+
+it.each(['E[f(x) - f*] <= L*D^2/(4*k + 2)', 'P[f(x) - f* > L*D^2] <= 1/2'])(
+  'does not read g(x) as the exact gradient in the claim %s',
+  (claim) => {
+    const spec = { method: 'x+ = x - g(x)/L', claim };
+    expect(() => theorem({ ...spec, assumes: ['convex', 'smooth(L)'] })).toThrow('nothing is assumed about them');
+    expect(() => theorem({ ...spec, assumes: ['convex', 'smooth(L)', 'unbiased'] })).not.toThrow();
+  },
+);
