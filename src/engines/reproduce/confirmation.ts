@@ -1,6 +1,7 @@
 /**
  * Confirms an excess over the bound with the procedure of `check`, after shrinking the test case to an affordable size.
  */
+import { NO_NOISE_SCENARIO } from '../../model/problems/scenario.js';
 import { effortOf, LEVELS } from '../../model/simulation/effort.js';
 import {
   buildSetup,
@@ -71,7 +72,7 @@ function variants(instance: ComposedInstance): ComposedInstance[] {
   const fields = Object(objective?.instance);
   const dimensions = 'd' in fields ? [1, 2] : [];
   const small = dimensions.map((d) => ({ ...instance, objective: { ...objective!, instance: { ...fields, d } } }));
-  const noNoise = { scenario: 'noise/no-noise', instance: { sigma2: 0 } };
+  const noNoise = { scenario: NO_NOISE_SCENARIO, instance: { sigma2: 0 } };
   return [...(noise ? small.map((variant) => ({ ...variant, noise: noNoise })) : []), ...small, instance];
 }
 

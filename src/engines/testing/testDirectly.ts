@@ -27,7 +27,7 @@ import {
 import { decide, PRECISE_DIGITS } from './confirm.js';
 import { VISIBLE } from './earliestViolation.js';
 import { runProperty } from './runProperty.js';
-import { BY_HISTORY } from './verdict.js';
+import { BY_HISTORY, EVERY_RUN } from './verdict.js';
 
 const EXACT_PROBABILITY = 'exact probability by enumeration';
 
@@ -246,7 +246,7 @@ function describeTestMethod(
   { testCase }: LabeledTestCase,
   mode: ComparisonMode,
 ): string {
-  if (mode === 'every-run') return 'every run';
+  if (mode === 'every-run') return EVERY_RUN;
   if (mode === 'probability') return EXACT_PROBABILITY;
   const exact = runner.exact(testCase, averagedIn(claim));
   if (exact instanceof UnsupportedError) return 'sampled';

@@ -8,9 +8,11 @@
 import { verdictStatus } from '../../api/verdictStatus.js';
 import { COLUMNS, formatRows, joinSections, type LabeledRow, plural, wrap } from '../../common/layout.js';
 import { shellWord } from '../../common/shell.js';
-import type { ClaimVerdict, Counterexample, Verdict } from '../../engines/testing/verdict.js';
+import { type ClaimVerdict, type Counterexample, EVERY_RUN, type Verdict } from '../../engines/testing/verdict.js';
 import { NO_FORMULA } from '../../language/ir/boundCode.js';
 import { STAGES } from '../../model/definitions/theorem.js';
+import { NO_NOISE_SCENARIO } from '../../model/problems/scenario.js';
+import type { ComposedInstance } from '../../model/simulation/prepareTestCase.js';
 import { counterexampleLines } from './counterexample.js';
 import {
   assertedClaims,
@@ -216,6 +218,15 @@ function reasonsOf(verdict: Verdict): string[] {
   return [...ofClaims, ...ofStages];
 }
 
+function failsInOneNoisyRun({ claims, counterexample }: Verdict): boolean {
+  if (!counterexample) return false;
+  const { testMethod, expected } = claims[counterexample.claim];
+  const { noise } = counterexample.instance as ComposedInstance;
+  return (
+    expected === 'holds' && testMethod === EVERY_RUN && noise !== undefined && noise.scenario !== NO_NOISE_SCENARIO
+  );
+}
+
 function noteRow(verdict: Verdict): LabeledRow {
   const notes = verdict.claims.flatMap((claim) => {
     const text = isClaimProved(verdict, claim) ? undefined : insensitiveConstantsText(claim);
@@ -225,6 +236,7 @@ function noteRow(verdict: Verdict): LabeledRow {
   return [
     'Note',
     ...notes,
+    ...(failsInOneNoisyRun(verdict) ? ['the claim is about every random run; for their mean, write E[...]'] : []),
     ...(estimated ? [`the test problems satisfy ${estimated} at random points, without a certificate`] : []),
   ];
 }

@@ -1,10 +1,8 @@
 /** The noise-free special case of a stochastic theorem, for which a counterexample can be constructed. */
 
 import type { Noise } from '../../../model/problems/problem.js';
+import { NO_NOISE_SCENARIO } from '../../../model/problems/scenario.js';
 import type { NamedInstance } from '../../../model/simulation/prepareTestCase.js';
-
-/** The scenario without noise. Its list of properties says which assumptions exact gradients satisfy. */
-export const NO_NOISE = 'noise/no-noise';
 
 /**
  * The value that the theorem's noise level gets although there is no noise: 0, or 1 if the theorem divides by it, as a
@@ -20,6 +18,6 @@ export class NoNoise {
   readonly located: NamedInstance;
 
   constructor(declared: Declared) {
-    this.located = { scenario: NO_NOISE, instance: { sigma2: declared } };
+    this.located = { scenario: NO_NOISE_SCENARIO, instance: { sigma2: declared } };
   }
 }

@@ -10,11 +10,12 @@ import type { Claim } from '../../../model/definitions/claim.js';
 import type { Measure } from '../../../model/definitions/measure.js';
 import type { Theorem } from '../../../model/definitions/theorem.js';
 import { type Assumption, distinctRequirements, type Requirement } from '../../../model/problems/assumption.js';
+import { NO_NOISE_SCENARIO } from '../../../model/problems/scenario.js';
 import { describeHypothesis, isOfFamily, listWorkerCounts } from '../../../model/simulation/hypotheses.js';
 import { resolveDeclaredCase, type TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
 import { GRADIENT_LENGTHS, type Library, lookUpAssumption, satisfiesAll } from '../../../model/simulation/registry.js';
 import { symbolDimensions } from '../../testing/units.js';
-import { type Declared, NO_NOISE } from '../functions/noNoise.js';
+import type { Declared } from '../functions/noNoise.js';
 
 /** A named constant of an assumption. */
 export interface AssumedConstant {
@@ -141,7 +142,7 @@ export function withoutNoise({ library, needs, assumptionOf }: ReadClaim, declar
   const isNoise = (need: Requirement): boolean => assumptionOf(need).axis === 'noise';
   const ofNoise = needs.filter(isNoise);
   if (ofNoise.length === 0) throw new UnsupportedError('the theorem has no noise');
-  const none = library.scenarios[NO_NOISE];
+  const none = library.scenarios[NO_NOISE_SCENARIO];
   const other = ofNoise.find(({ fact }) => !none || !satisfiesAll(library, none, [fact]));
   if (other) throw new UnsupportedError(`it assumes ${other.fact}, which exact gradients do not satisfy`);
   // A bound on the norm of the stochastic gradients becomes a Lipschitz constant.
