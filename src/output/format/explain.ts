@@ -153,6 +153,7 @@ function evidenceSections(verdict: Verdict): string[][] {
     ),
     ...verdict.claims.map((claim) => orderSection(verdict, claim)),
     counterexampleSection(verdict),
+    failsInOneNoisyRun(verdict) ? ['  Hint: the claim is about every random run. For their mean, write E[...].'] : [],
   ];
 }
 
@@ -236,7 +237,6 @@ function noteRow(verdict: Verdict): LabeledRow {
   return [
     'Note',
     ...notes,
-    ...(failsInOneNoisyRun(verdict) ? ['the claim is about every random run; for their mean, write E[...]'] : []),
     ...(estimated ? [`the test problems satisfy ${estimated} at random points, without a certificate`] : []),
   ];
 }
