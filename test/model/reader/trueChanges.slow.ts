@@ -96,6 +96,18 @@ function unlessRefused(text: TheoremJson): Theorem | undefined {
 const isViolated = (theorem: Theorem): boolean =>
   verdictWithoutSearch(theorem) === 'violated' && check(theorem, { quick: true }).verdict === 'violated';
 
+it.each([
+  ['D = 2/L', THEOREMS.convex[1], '|x_0 - x*| = D'],
+  ['D = 3*d', THEOREMS.system[1], '|x_0 - x*| = D'],
+  ['kappa = 3*d', THEOREMS['strongly convex'][1], 'L/mu = kappa'],
+  ['Delta = 2*L', { ...THEOREMS.convex[1], claim: 'gap <= Delta' }, 'f(x_0) - f* = Delta'],
+])('is not violated by %s, which may be a restriction, unless it also fails as one', (line, text, equation) => {
+  const claimOf = (claim: string) =>
+    check(theoremFromJson({ ...text, where: [line], claim }), { quick: true }).claims[0];
+  expect(claimOf(text.claim)).toMatchObject({ verdict: 'inconclusive', reason: expect.stringContaining(equation) });
+  expect(claimOf(text.claim.replace(/<= (.*)/, '<= ($1)/8')).verdict).toBe('violated');
+});
+
 describe.each(Object.entries(THEOREMS))('a true theorem: %s', (_, [names, text]: [string, Text]) => {
   const symbols = names.split(' ');
   const original = theoremFromJson(text);
