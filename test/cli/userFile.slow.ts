@@ -144,8 +144,8 @@ describe('an invalid theorem', () => {
     [
       'code that throws',
       [
-        /^import \{(.*)$([\s\S]*)method: gradientDescent,/m,
-        "import { gap } from 'boundlab/methods';\nimport {$1$2method: gradientDescent,\n  measures: [{ ...gap, start() { throw new Error('lost') } }],",
+        /^import \{(.*)$([\s\S]*)claim: 'gap <=/m,
+        "import { measure } from 'boundlab';\nimport {$1$2measures: [{ ...measure({ title: 'gap', symbol: 'excess', is: 'f(x) - f*' }), start() { throw new Error('lost') } }],\n  claim: 'excess <=",
       ],
       /^faulty\.ts:\d+: error: the code threw Error: lost/,
     ],

@@ -82,7 +82,7 @@ describe('closed forms', () => {
       for (const self of [0.1, 1 / 3, 0.6]) {
         const built = ring.build({ nodes, self });
         const modes = Array.from({ length: nodes }, (_, j) => self + (1 - self) * Math.cos((2 * Math.PI * j) / nodes));
-        close(built.constants!.lambdaMin, Math.min(...modes), nodes);
+        close(built.extraConstants!.lambdaMin, Math.min(...modes), nodes);
         close(rho(built), Math.max(...modes.slice(1).map(Math.abs)), nodes);
       }
   });
@@ -100,14 +100,14 @@ describe('closed forms', () => {
 
   it('of the complete graph and of a pair, where the eigenvalue may be negative', () => {
     close(rho(complete.build({ nodes: 5, self: 0.2 })), 0, 5);
-    close(complete.build({ nodes: 4, self: 0.1 }).constants!.lambda2, 0.1 - 0.9 / 3, 4);
-    close(pair.build({ weight: 0.9 }).constants!.lambdaMin, -0.8, 2);
+    close(complete.build({ nodes: 4, self: 0.1 }).extraConstants!.lambda2, 0.1 - 0.9 / 3, 4);
+    close(pair.build({ weight: 0.9 }).extraConstants!.lambdaMin, -0.8, 2);
     close(rho(pair.build({ weight: 0.9 })), 0.8, 2);
   });
 
   it('of laziness: eigenvalues move to 1 by that much', () => {
-    const brisk = path.build({ nodes: 6, laziness: 0 }).constants!;
-    const lazy = path.build({ nodes: 6, laziness: 0.5 }).constants!;
+    const brisk = path.build({ nodes: 6, laziness: 0 }).extraConstants!;
+    const lazy = path.build({ nodes: 6, laziness: 0.5 }).extraConstants!;
     close(lazy.lambdaMin, 0.5 + 0.5 * brisk.lambdaMin, 6);
     close(lazy.lambda2, 0.5 + 0.5 * brisk.lambda2, 6);
   });

@@ -8,7 +8,7 @@ import { dot } from './fieldVectors.js';
  *
  * @param slope - The gradient, of length d, in F/X.
  * @example
- * sum([diagonalQuadratic([1, 4]), linear([1, 0])]).dim; // 2
+ * sumObjective([diagonalQuadratic([1, 4]), linear([1, 0])]).dim; // 2
  */
 export function linear(slope: readonly number[]): Objective {
   return {
