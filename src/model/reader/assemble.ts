@@ -299,8 +299,10 @@ function unitsOf(
     for (const name of [...undeclared, ...(setting.data?.sizes ?? [])]) units.set(name, '1');
   }
   if (isLongRun) for (const [name, { unit = '1' }] of Object.entries(longRunSymbols(used))) units.set(name, unit);
+  // A description without a unit keeps the unit that a formula or an assumption gives.
+  const hasUnit = (name: string): boolean => isDefinedByFormula(setting, name) || setting.constants.includes(name);
   for (const [name, { unit }] of Object.entries(setting.symbols))
-    if (unit !== undefined || !isDefinedByFormula(setting, name)) units.set(name, unit ?? '1');
+    if (unit !== undefined || !hasUnit(name)) units.set(name, unit ?? '1');
   // The user's own function maps numbers to a number, and the units of a system are not checked.
   if (setting.ownFunction || setting.system) {
     const allSymbols = [
