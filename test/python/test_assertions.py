@@ -88,6 +88,24 @@ def test_meets_bound_passes_descent_and_fails_ascent(id):
     assert "has not read" not in str(failure.value)
 
 
+@pytest.mark.parametrize("has_start", [True, pytest.param(False, marks=pytest.mark.release)])
+@pytest.mark.parametrize("form", ["list", "array", "generator"])
+def test_meets_bound_numbers_the_iterates_in_every_form(form, has_start):
+    def iterates(gradient, x, steps, p):
+        if has_start:
+            yield x
+        for _ in range(steps):
+            yield (x := x - gradient(x) / p.L)
+
+    collect = {"list": list, "array": lambda points: np.array(list(points)), "generator": iter}[form]
+    setting = {"assumes": SMOOTH, "measure": "gap", "quick": True, "steps": 2}
+
+    def solver(gradient, x, steps, p):
+        return collect(iterates(gradient, x, steps, p))
+
+    bl.assert_meets_bound(solver, lambda L, D, k: L * D**2 / (4 * k + 2), **setting)
+
+
 def test_meets_bound_names_a_parameter_that_a_generator_has_not_read():
     def own_step(gradient, x, steps, p):
         while True:
