@@ -20,7 +20,7 @@ describe('column encoding', () => {
     const records = [
       { a: 'two\nlines', b: [1, null] },
       { c: { d: 0 }, a: undefined },
-      { b: '<mi>x</mi><mo stretchy="false">(</mo>\u000b' },
+      { b: '<mi>x</mi><mo stretchy=false>(</mo>\u000b' },
     ];
     expect(records.map((_, i) => recordAt(toColumns(records), i))).toEqual(records);
     expect(fromColumns(toColumns(records))).toEqual(records);
