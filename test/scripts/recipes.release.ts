@@ -10,7 +10,7 @@ const GUIDE = read('CONTRIBUTING.md');
 
 /** The code blocks of the guide. Each is a new file, or an entry for a list in an existing file. */
 const EDITS = [
-  ...GUIDE.matchAll(/(?:Save this as|Add this entry to `(\w+)` in) `(\S+)`:\n\n```[^\n]*\n(.*?)^```/gms),
+  ...GUIDE.matchAll(/(?:Save\sthis\sas|Add\sthis\sentry\sto\s`(\w+)`\sin)\s`(\S+)`:\n\n```[^\n]*\n(.*?)^```/gms),
 ].map(([, list, path, code]) => ({ list, path, code }));
 
 it('finds the file of each code block', () => {
