@@ -26,7 +26,7 @@ export default theorem({
     y_t: 'K*(K + lambda_t*I)^-1*y_{t-1}',
     c: 'min_t lambda_t',
   },
-  when: ['d_1 <= d_2', '|<V_2, z>| > 0.01'],
+  when: 'd_1 <= d_2',
   symbols: {
     n: 'examples',
     K: 'their kernel matrix',
@@ -39,12 +39,13 @@ export default theorem({
     lambda: '$\\lambda$ their penalties',
     c: 'the least of them',
   },
-  claim: '|<V_1, y_T>/<V_2, y_T>| <= ((1 + c/d_2)/(1 + c/d_1))^T*|<V_1, z>/<V_2, z>|',
+  // As a bound on a quotient, this is 0/0 in any precision once a third component dominates y_T.
+  claim: '|<V_1, y_T>*<V_2, z>| <= ((1 + c/d_2)/(1 + c/d_1))^T*|<V_1, z>*<V_2, y_T>|',
 
   source: 'mobahi2020',
   provenance: {
     derived:
-      'Round t divides <V_i, y> by 1 + lambda_t/d_i. So it multiplies the quotient by (1 + lambda_t/d_2)/(1 + lambda_t/d_1). As d_1 <= d_2, this factor does not increase with lambda_t, which is at least c.',
+      'Round t divides <V_i, y> by 1 + lambda_t/d_i. So it multiplies the quotient <V_1, y>/<V_2, y> by (1 + lambda_t/d_2)/(1 + lambda_t/d_1). As d_1 <= d_2, this factor does not increase with lambda_t, which is at least c.',
   },
 
   proofIdea:
@@ -53,9 +54,9 @@ export default theorem({
 
   tightness: { ratio: 1, on: on({ d: [0.1, 1], A: rows('0 1; 0 0'), z: [1, 0], lambda: [0.5, 0.5, 0.5] }) },
   mutants: {
-    '|<V_1, y_T>/<V_2, y_T>| >= d_1/d_2*|<V_1, z>/<V_2, z>|':
+    '|<V_1, y_T>*<V_2, z>| >= d_1/d_2*|<V_1, z>*<V_2, y_T>|':
       'claims that the ratio shrinks at most by d_1/d_2, the limit of a single ridge regression',
-    '((1 + (max_t lambda_t)/d_2)/(1 + (max_t lambda_t)/d_1))^T*|<V_1, z>/<V_2, z>|':
+    '((1 + (max_t lambda_t)/d_2)/(1 + (max_t lambda_t)/d_1))^T*|<V_1, z>*<V_2, y_T>|':
       'uses the largest penalty of all rounds instead of the smallest',
   },
   testRanges: {
