@@ -72,7 +72,7 @@ const underTest: TheoremUnderTest = theoremUnderTest(
     title: 'Least squares by SGD',
     method: stochasticGradientDescent,
     parameters: { eta: String(STEP_SIZE) },
-    claim: 'E[distSquared] <= D^2',
+    claim: 'distSquared <= D^2',
   }),
   {
     theorems: {},
