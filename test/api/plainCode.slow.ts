@@ -44,6 +44,13 @@ describe('a bound function', () => {
     expect(shrunk![0].parameters.T).toBeLessThan(400);
   });
 
+  it('leaves the name of its curve to the solver, unless the theorem has a title', () => {
+    const solver: Solver = (...args) => descent()(...args);
+    const spec = { assumes: CONVEX, method: solver, measure: 'gap', bound: ({ k }: { k: number }) => 1e9 / k };
+    const nameOf = (fields: object) => reproduce(theorem({ ...spec, ...fields })).curves[0].name;
+    expect([nameOf({}), nameOf({ title: 'Mine' })]).toEqual(['solver', 'Mine']);
+  });
+
   it('has a counterexample that can be replayed', () => {
     const tooSmall = stated(descent(), 40);
     expect(replay(tooSmall, check(tooSmall, { quick: true }).counterexample!).verdict).toBe('violated');
