@@ -47,7 +47,8 @@ describe('a bound function', () => {
   it('leaves the name of its curve to the solver, unless the theorem has a title', () => {
     const solver: Solver = (...args) => descent()(...args);
     const spec = { assumes: CONVEX, method: solver, measure: 'gap', bound: ({ k }: { k: number }) => 1e9 / k };
-    const nameOf = (fields: object) => reproduce(theorem({ ...spec, ...fields })).curves[0].name;
+    const options = { on: Problem.fromScenario('large/spectral-quadratic'), steps: 2 };
+    const nameOf = (fields: object) => run(theorem({ ...spec, ...fields }), options).curves[0].name;
     expect([nameOf({}), nameOf({ title: 'Mine' })]).toEqual(['solver', 'Mine']);
   });
 
