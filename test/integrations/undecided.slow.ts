@@ -2,11 +2,13 @@
 import fc from 'fast-check';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { countWork } from '../../src/common/work.js';
-import { DRAW_WORK } from '../../src/engines/check/drawTests.js';
+import { DRAW_WORK, DrawTests } from '../../src/engines/check/drawTests.js';
 import { property } from '../../src/fastCheck.js';
-import { theorem } from '../../src/index.js';
+import { loadTheorem, theorem } from '../../src/index.js';
+import { theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { TestRunner } from '../../src/model/simulation/testRunner.js';
 import '../../src/vitest.js';
+import { library } from '../support/library.js';
 import { PROVED_BOUND, provedTheorem } from '../support/provedTheorem.js';
 
 const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
@@ -74,5 +76,29 @@ describe('property', () => {
     });
     onTestFinished(() => costly.mockRestore());
     expect(countSkips()).toBe(1);
+  });
+});
+
+describe('a generalization gap whose values spread far more than its bound', () => {
+  // One step on the losses x and -x has the expected gap eta/n, and single values of the order eta/sqrt(n).
+  const testCase = {
+    instance: {
+      objective: { scenario: 'learning/linear-losses', instance: { examples: [[1], [-1]], L: 1, start: [0] } },
+    },
+    parameters: { T: 1, n: 64, p: 1, eta: 1, lambda: 0.5 },
+  };
+  const resultFor = (bound: string) => {
+    const subject = loadTheorem('stability/leader-sgd').withClaim(`E[genGap] <= ${bound}`);
+    const tests = new DrawTests(theoremUnderTest('mine', subject, library), 1, () => {});
+    return tests.test({ testCase, scenario: 'linear losses', origin: 'drawn' })[0];
+  };
+
+  it('is discarded if only the cutoff of its lowest values raises the mean above the bound', () => {
+    expect(resultFor('2*eta*G^2*k/n')).toMatchObject({ verdict: 'inconclusive', isUnresolved: true });
+    expect(resultFor('2*eta*G^2*k/n').hasExcess).toBeFalsy();
+  });
+
+  it('keeps the excess over a false bound', () => {
+    expect(resultFor('0.9*eta*G^2*k/n').hasExcess).toBe(true);
   });
 });

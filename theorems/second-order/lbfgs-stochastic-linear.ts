@@ -60,13 +60,13 @@ export default theorem({
     'gaps of the inner iterate and of the snapshot bound this moment. Sum over the epoch.',
 
   examples: [parabolas([1], 0.01, 130), parabolas([1, 0.9], 0.015, 200)],
-  testRanges: { T: '1', N: '1..4', m: '1..2', B: '1..2', P: '1..2' },
+  testRanges: { T: '1', N: '{1, 2, 3, 4, 100}', m: '1..2', B: '1..2', P: '1..2' },
 
   notes:
     'The source computes its pairs from Hessian-vector products. Here they are differences of gradients, ' +
     'which is the same on quadratics, and the first matrix is I/L. The condition needs N > 4 (b L/(a mu))^2, ' +
     'which is 64 for d = m = kappa = 1, and 2916 for d = 2. So only well-conditioned problems in one ' +
-    'dimension test the first claim. For shorter epochs the factor exceeds 1, and the second claim is a weak ' +
+    'dimension test the first claim, with N = 100. For shorter epochs the factor exceeds 1, and the second claim is a weak ' +
     'test.',
   tier: 'core',
 });

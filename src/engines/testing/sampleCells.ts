@@ -71,6 +71,8 @@ export interface Cell {
   readonly adverse: number[];
   /** Whether a side was NaN in some run. Such a run is no evidence against the claim, and keeps it from holding. */
   hasNaN?: boolean;
+  /** Whether a value was raised to the lower cutoff, so that the sample overstates the mean. */
+  isCutOff?: boolean;
 }
 
 /**
@@ -141,7 +143,8 @@ function differsFromFirstRun(
 
 /**
  * A generalization gap without a declared range is cut off at minus the size of its upper bound. Raising the lowest
- * values can only count against that bound, and an excess stays inconclusive.
+ * values can only count against that bound. An excess stays inconclusive, unless the values as measured are clearly
+ * within it.
  */
 function lowerCutoff(claim: Claim, size: number): number {
   const isGap = claim.is === '<=' && freeSymbols(claim.left).includes(generalizationGap.symbol);
@@ -280,8 +283,9 @@ function meanCell(context: MeanContext, { index, measurements, bound }: MeanRow,
   const addObservation = observationAdder(estimate, { is, bound, samplingBound, floor, negligible });
   const roundIntoRange = rangeRounder(runner, claim, { entry, index }, { ...estimate.claim, floor: tolerance });
   const addRun = (run: number): void => {
-    const observation = Math.max(cutoff, valueInRun(run));
-    addObservation(cell, run, roundIntoRange(observation, run));
+    const value = valueInRun(run);
+    if (value < cutoff) cell.isCutOff = true;
+    addObservation(cell, run, roundIntoRange(Math.max(cutoff, value), run));
   };
   const at = rowIndices(measurements, floatField);
   const cell: Cell = { entry, index, at, bound, estimate, runCount: 0, addRun, adverse: [] };

@@ -13,7 +13,7 @@ import {
   type ComparisonRecord,
   comparisonRecords,
 } from '../../model/simulation/comparisonRecords.js';
-import type { LabeledTestCase, TestRunner } from '../../model/simulation/testRunner.js';
+import { isRandomProblem, type LabeledTestCase, type TestRunner } from '../../model/simulation/testRunner.js';
 import { auditTestCase } from '../../model/simulation/validateScenario.js';
 import {
   type ClaimResult,
@@ -40,8 +40,8 @@ export function testDirectly(
 ): ClaimResult {
   const comparisons = new FloatComparisons(runner, claim, mode);
   const violation = compareUntilRefuted(comparisons, entries);
-  const { testMethods, best, tallies } = comparisons;
-  const statistics = { testMethods: [...testMethods], best, tallies };
+  const { testMethods, best, tallies, randomProblems } = comparisons;
+  const statistics = { testMethods: [...testMethods], best, tallies, randomProblems };
   if (violation) return { ...statistics, verdict: 'violated', violation, flags: [] };
   return { ...statistics, ...decideInHighPrecision(comparisons) };
 }
@@ -57,6 +57,8 @@ class FloatComparisons {
   lastSkipped?: ComparisonRecord;
   /** The number of comparisons with a finite bound. An infinite bound cannot fail. */
   finiteCount = 0;
+  /** The number of random problems with such a comparison. */
+  randomProblems = 0;
 
   constructor(
     readonly runner: TestRunner,
@@ -68,6 +70,7 @@ class FloatComparisons {
   compareOn(entry: LabeledTestCase): ComparisonRecord[] {
     const { runner, claim, mode } = this;
     const earlierCount = this.suspects.length;
+    const earlierFinite = this.finiteCount;
     const runs = mode === 'every-run' && runner.isRandom(entry.testCase) ? runner.effort.runs : 1;
     this.testMethods.add(describeTestMethod(runner, claim, entry, mode));
     const tally = tallyFor(this.tallies, entry);
@@ -76,6 +79,7 @@ class FloatComparisons {
       tally.runs++;
       for (const record of comparisonRecords(runner, claim, entry, { run, mode })) this.add(record, tally);
     }
+    if (isRandomProblem(entry) && this.finiteCount > earlierFinite) this.randomProblems++;
     return this.suspects.slice(earlierCount);
   }
 

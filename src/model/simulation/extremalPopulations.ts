@@ -55,7 +55,7 @@ export function extremalPopulations(underTest: TheoremUnderTest, seed: number): 
         {
           testCase: { instance, parameters },
           scenario: objective.scenario,
-          origin: T > LONGEST_ENUMERATED ? 'extremal' : 'short',
+          origin: T > LONGEST_ENUMERATED ? 'extremal' : 'short-extremal',
         },
       ];
     }),

@@ -1,0 +1,58 @@
+/** Tests one claim on fast-check's draws until enough of them are decided. The survey and its tests count these. */
+
+import * as fc from 'fast-check';
+import { WORK_PER_SECOND, withBudget } from '../../common/work.js';
+import type { Claim } from '../../model/definitions/claim.js';
+import { withOnlyClaim } from '../../model/simulation/applyMutant.js';
+import { ClaimTestCases } from '../../model/simulation/claimTestCases.js';
+import { scenarioLabel, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { hash } from '../../numerics/random.js';
+import type { ClaimResult } from '../testing/claimResult.js';
+import { DrawTests } from './drawTests.js';
+
+export interface RandomProblems {
+  /** The number of different problems on which the claim was compared, and held. */
+  readonly decided: number;
+  /** The problem with a violation, or with an excess that is neither confirmed nor explained. */
+  readonly failure?: { readonly testCase: TestCase; readonly result: ClaimResult };
+}
+
+/** A problem that needs more work is discarded, unless it shows an excess. */
+const WORK_PER_PROBLEM = 0.3 * WORK_PER_SECOND;
+/** A condition on the data of a theorem may hold in fewer than one of 100 draws, which is fast-check's default. */
+const MAX_DISCARDED_PER_PROBLEM = 1000;
+
+/** Draws problems for a claim that should hold, until `count` are decided, one fails, or too many are discarded. */
+export function testOnRandomProblems(
+  whole: TheoremUnderTest,
+  claim: Claim,
+  { seed, count }: { readonly seed: number; readonly count: number },
+): RandomProblems {
+  const underTest = withOnlyClaim(whole, claim);
+  const tests = new DrawTests(underTest, seed, () => {});
+  const decided = new Set<string>();
+  let failure: RandomProblems['failure'];
+  const holds = (testCase: TestCase): boolean => {
+    const test = () => tests.test({ testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' })[0];
+    const limited = withBudget(WORK_PER_PROBLEM, test).value;
+    const result = limited.hasExcess ? test() : limited;
+    if (result.violation || result.hasExcess) {
+      failure = { testCase, result };
+      return false;
+    }
+    const key = JSON.stringify(testCase);
+    fc.pre(result.verdict === 'holds' && !decided.has(key));
+    decided.add(key);
+    return true;
+  };
+  const { errorInstance } = fc.check(fc.property(new ClaimTestCases(underTest, underTest.theorem.claims), holds), {
+    seed: hash(seed, underTest.seedName, whole.theorem.claims.indexOf(claim)),
+    numRuns: count,
+    maxSkipsPerRun: MAX_DISCARDED_PER_PROBLEM,
+    examples: [],
+    endOnFailure: true,
+  });
+  // fast-check takes an exception for a counterexample.
+  if (errorInstance && !failure) throw errorInstance;
+  return { decided: decided.size, failure };
+}

@@ -1,0 +1,78 @@
+/**
+ * Generates test cases for the claims of a theorem, each of which may apply to only a small part of its class.
+ *
+ * The heavy-ball method cycles on the function `three-slopes(s)`, `when 3.25*s <= D and D <= 3.4*s`. Of the strongly
+ * convex problems, hardly one in a thousand is of this kind. So a draw first chooses a claim. It then uses only the
+ * scenarios with the claim's assumptions, and rejects the problems and parameters that violate the claim's condition.
+ * A condition on the run, such as `k >= 1`, is left to the test.
+ */
+
+import * as fc from 'fast-check';
+import { freeSymbols } from '../../language/ir/formula.js';
+import type { Expr } from '../../language/ir/nodes.js';
+import { conjuncts } from '../../language/ir/traverse.js';
+import type { Claim } from '../definitions/claim.js';
+import { NeverFits, TestCaseArbitrary } from './generateTestCase.js';
+import {
+  buildSetup,
+  floatField,
+  measuredSymbols,
+  scopeOf,
+  type TestCase,
+  type TheoremUnderTest,
+} from './prepareTestCase.js';
+import { combinationsSatisfying, scenarioCombinations } from './scenarioCombinations.js';
+
+/** The test cases of a theorem, in equal parts for some of its claims. They shrink within the theorem's whole class. */
+export class ClaimTestCases extends TestCaseArbitrary {
+  private readonly ofClaims: readonly TestCaseArbitrary[];
+
+  constructor(underTest: TheoremUnderTest, claims: readonly Claim[]) {
+    super(underTest, scenarioCombinations(underTest));
+    this.ofClaims = claims.flatMap((claim) => testCasesOf(underTest, claim) ?? []);
+  }
+
+  /** If no problem is found for the chosen claim, this returns any test case of the theorem. */
+  override generate(random: fc.Random): fc.Value<TestCase> {
+    const { length } = this.ofClaims;
+    try {
+      if (length > 0) return this.ofClaims[random.nextInt(0, length - 1)].generate(random);
+    } catch (error) {
+      if (!(error instanceof NeverFits)) throw error;
+    }
+    return super.generate(random);
+  }
+}
+
+/** Returns undefined if no test case is found for the claim. The result depends on no seed. */
+function testCasesOf(underTest: TheoremUnderTest, claim: Claim): TestCaseArbitrary | undefined {
+  const { theorem } = underTest;
+  const combinations =
+    claim.assumes.length > 0 ? combinationsSatisfying(underTest, claim.assumes) : scenarioCombinations(underTest);
+  if (combinations.length === 0) return undefined;
+  const withAssumptions = new TestCaseArbitrary(underTest, combinations);
+  const probe = firstDraw(withAssumptions);
+  if (!probe) return undefined;
+  const restrictions = conditionsBeforeRun(underTest, claim, probe);
+  if (restrictions.length === 0) return withAssumptions;
+  const conditions = [...theorem.conditions, ...restrictions];
+  const restricted = new TestCaseArbitrary({ ...underTest, theorem: { ...theorem, conditions } }, combinations);
+  return firstDraw(restricted) && restricted;
+}
+
+function firstDraw(testCases: TestCaseArbitrary): TestCase | undefined {
+  try {
+    return fc.sample(testCases, { seed: 1, numRuns: 1, examples: [] })[0];
+  } catch (error) {
+    if (error instanceof NeverFits) return undefined;
+    throw error;
+  }
+}
+
+/** Returns the parts of a claim's condition whose symbols have values before the method runs. */
+function conditionsBeforeRun(underTest: TheoremUnderTest, { when }: Claim, testCase: TestCase): Expr[] {
+  const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  const measured = measuredSymbols(underTest);
+  const isKnown = (symbol: string): boolean => symbol in scope && !measured.has(symbol);
+  return (when ? conjuncts(when) : []).filter((part) => freeSymbols(part).every(isKnown));
+}

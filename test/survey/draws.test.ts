@@ -1,0 +1,31 @@
+/** Tests that the random problems of the survey's results can fail a claim, and that their count can fail too. */
+import { expect, it } from 'vitest';
+import { testOnRandomProblems } from '../../src/engines/check/randomProblems.js';
+import { theorem } from '../../src/index.js';
+import { theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
+import { library } from '../support/library.js';
+import { testDraws } from './results.js';
+
+function onGradientDescent(claim: string) {
+  const definition = theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim });
+  return [theoremUnderTest('mine', definition, library), definition.claims[0]] as const;
+}
+
+it('fails a false claim without any example', () => {
+  expect(() => testDraws(...onGradientDescent('gap <= L*D^2/(k + 1)^4'))).toThrow('violated');
+});
+
+it('draws the problems that satisfy a narrow condition', () => {
+  expect(() => testDraws(...onGradientDescent('gap <= L*D^2/(k + 1)^4 when 2 < L and L < 2.5'))).toThrow('violated');
+});
+
+it('counts no draw on which the condition of the claim is false', () => {
+  const claim = onGradientDescent('gap <= L*D^2 when k >= 1000');
+  expect(testOnRandomProblems(...claim, { seed: 1, count: 1 })).toEqual({ decided: 0 });
+});
+
+it('fails a claim with too few different problems, however often they are drawn', () => {
+  const definition = theorem({ where: ['a ∈ {1, ..., 3}'], claim: 'a <= 3' });
+  const underTest = theoremUnderTest('mine', definition, library);
+  expect(() => testDraws(underTest, definition.claims[0])).toThrow('Too few random problems');
+});
