@@ -116,6 +116,12 @@ export default {
       order: '1/√(nT)',
       note: 'the nodes mix after the step',
     },
+    {
+      setting: 'strongly-convex',
+      theorem: 'decentralized/dsgd-per-node',
+      order: '(1 − ημ)^k + floor',
+      note: 'the distance of each node; the nodes mix after the step',
+    },
   ],
   sweeps: [
     {

@@ -15,6 +15,7 @@ export const ROW_RULES = [
   'test/handbook/surveyRows.slow.ts',
   'test/handbook/experiments.slow.ts',
   'test/survey/wrongMethods.slow.ts',
+  'test/survey/reversedMethods.slow.ts',
   'test/survey/scalingCells.slow.ts',
   'test/survey/orders.slow.ts',
   'test/survey/marks.slow.ts',
