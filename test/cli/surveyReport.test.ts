@@ -24,7 +24,15 @@ const linear = (measured: number, bound: number) => ({
 });
 
 const claim = (id: string, fields: object) =>
-  ({ id, title: `Title of ${id}`, seed: 1, verdict: 'holds', proved: false, ...fields }) as SurveyLine;
+  ({
+    id,
+    title: `Title of ${id}`,
+    seed: 1,
+    verdict: 'holds',
+    proved: false,
+    randomProblems: 3,
+    ...fields,
+  }) as SurveyLine;
 
 const cell = (method: string, setting: string, rate: object, fields = {}) =>
   claim(`${method}/${setting}`, {
