@@ -1,20 +1,33 @@
 /**
- * Widens the default test ranges of the horizon and of counts until the hypotheses can hold.
+ * Widens the default test ranges of the horizon and of counts until the hypotheses can hold, and each claim applies.
  *
  * SVRG needs an epoch of more than 16*L/mu steps, but `m ∈ ℕ` is drawn from 1..4. So the ranges 1..16, 1..64 and so on
- * are tried, until enough draws satisfy the hypotheses. A range that the author has given stays as it is.
+ * are tried, until enough draws satisfy the hypotheses. Likewise, a claim `when k >= 100`, or a function that
+ * is infinite until then, needs more than the default horizon of 40. A range that the author has given stays as it is.
  */
 
 import { attempt } from '../engines/testing/perturbTestCase.js';
-import { freeSymbols } from '../language/ir/formula.js';
+import { literal } from '../language/ir/build.js';
+import { evaluate, freeSymbols, operation } from '../language/ir/formula.js';
 import type { Expr } from '../language/ir/nodes.js';
 import { userName } from '../language/ir/symbols.js';
+import { conjuncts } from '../language/ir/traverse.js';
+import type { Claim } from '../model/definitions/claim.js';
 import { integerRange } from '../model/definitions/parameterRules.js';
 import type { Theorem } from '../model/definitions/theorem.js';
+import { DEFAULT_HORIZON } from '../model/reader/testRanges.js';
 import { theorem as readTheorem, specOf, writtenSpecOf } from '../model/reader/theorem.js';
 import { drawTestCase } from '../model/simulation/generateTestCase.js';
 import { claimedHorizons } from '../model/simulation/hypotheses.js';
-import { theoremUnderTest } from '../model/simulation/prepareTestCase.js';
+import {
+  buildSetup,
+  floatField,
+  measuredSymbols,
+  scopeOf,
+  type TestCase,
+  type TheoremUnderTest,
+  theoremUnderTest,
+} from '../model/simulation/prepareTestCase.js';
 import type { LoadedTheorem } from '../model/simulation/registry.js';
 import { scenarioCombinations } from '../model/simulation/scenarioCombinations.js';
 
@@ -42,14 +55,16 @@ export function withReachableRanges(loaded: LoadedTheorem): LoadedTheorem {
  * Lists the unbounded integers with a default range on which a condition, or the range of another parameter, depends.
  */
 function listRestrictedCounts(theorem: Theorem): { name: string; range: readonly [number, number] }[] {
-  const { parameters, conditions, horizon, testRanges = {} } = theorem;
+  const { parameters, conditions, claims, horizon, testRanges = {} } = theorem;
   const symbolsOf = (formula: Expr): string[] =>
     freeSymbols(formula).flatMap((symbol) => {
       const rule = parameters[symbol];
       return rule?.kind === 'formula' ? symbolsOf(rule.formula) : [symbol];
     });
   const ends = Object.values(parameters).flatMap((rule) => (rule.kind === 'range' ? [rule.low, rule.high] : []));
-  return [...new Set([...conditions, ...ends].flatMap(symbolsOf))].flatMap((symbol) => {
+  const mayBeginLate = theorem.hasIterations && claims.some((claim) => whenToApply(claim).length > 0);
+  const restricted = [...[...conditions, ...ends].flatMap(symbolsOf), ...(mayBeginLate ? ['T'] : [])];
+  return [...new Set(restricted)].flatMap((symbol) => {
     const name = userName(symbol);
     const rule = parameters[symbol];
     if (specOf(theorem)?.testRanges?.[name] !== undefined) return [];
@@ -59,13 +74,36 @@ function listRestrictedCounts(theorem: Theorem): { name: string; range: readonly
   });
 }
 
+/** Returns the formulas that are true at the iterations to which a claim applies. */
+function whenToApply({ when, right, expected }: Claim): Expr[] {
+  const parts = [
+    ...(when ? conjuncts(when) : []),
+    ...(right.op === 'code' ? [operation('<', right, literal(Infinity))] : []),
+  ];
+  return expected === 'holds' ? parts.filter((part) => freeSymbols(part).includes('k')) : [];
+}
+
+/** Tests whether each claim applies to an early iteration or to the last, as far as that is known without a run. */
+function reachesClaims(underTest: TheoremUnderTest, testCase: TestCase): boolean {
+  const { T } = testCase.parameters;
+  const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField) as never;
+  const measured = measuredSymbols(underTest);
+  const isKnown = (symbol: string): boolean => symbol === 'k' || (symbol in scope && !measured.has(symbol));
+  const iterations = [T, ...Array.from({ length: Math.min(T, DEFAULT_HORIZON) }, (_, k) => k)];
+  return underTest.theorem.claims.every((claim) => {
+    const parts = whenToApply(claim).filter((part) => freeSymbols(part).every(isKnown));
+    return iterations.some((k) => parts.every((part) => evaluate(part, { ...Object(scope), k }) !== 0));
+  });
+}
+
 function countAdmissible({ id, theorem, library }: LoadedTheorem): number {
   const underTest = theoremUnderTest(id, theorem, library);
   const combinations = attempt(() => scenarioCombinations(underTest)) ?? [];
   let count = 0;
   for (let index = 0; index < DRAWS.total && count < DRAWS.admissible && combinations.length > 0; index++) {
     const combination = combinations[index % combinations.length];
-    if (attempt(() => drawTestCase(underTest, combination, 1, index, theorem.horizon, {}, 1))) count++;
+    const testCase = attempt(() => drawTestCase(underTest, combination, 1, index, theorem.horizon, {}, 1));
+    if (testCase && (!theorem.hasIterations || attempt(() => reachesClaims(underTest, testCase)))) count++;
   }
   return count;
 }

@@ -8,12 +8,14 @@ import { oraclesOf } from '../problems.js';
 
 type Point = readonly number[];
 
+export const FLOAT32_SPACING = 2 ** -23;
+
 /**
  * Returns the relative rounding error of iterates. If they all fit a shorter format than float64, that of float32 is
  * assumed. A coarser one is not, since a float64 solver can return round numbers too.
  */
 export const iterateSpacing = (iterates: readonly Point[]): number =>
-  formatOf(iterates.flat()) ? 2 ** -23 : Number.EPSILON;
+  formatOf(iterates.flat()) ? FLOAT32_SPACING : Number.EPSILON;
 
 /** As its step size tends to 0, a proximal step tends to the projection onto the feasible set. */
 const TINY_STEP = 1e-100;

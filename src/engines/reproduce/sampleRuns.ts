@@ -3,7 +3,7 @@
 import { freeSymbols } from '../../language/ir/formula.js';
 import { isMeasured, type Measure } from '../../model/definitions/measure.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
-import { comparer, rowScope } from '../../model/simulation/compare.js';
+import { comparer, hasStopped, rowScope } from '../../model/simulation/compare.js';
 import { type Observed, prepare } from '../../model/simulation/prepareRuns.js';
 import { floatField, measuredSymbols } from '../../model/simulation/prepareTestCase.js';
 import { CURVE_RESOLUTION } from '../../model/simulation/tolerances.js';
@@ -184,6 +184,7 @@ function readSamples(plan: RunPlan, shared: SharedMeasure, observed: Observed): 
       sample = { x, value, bound, excess, exceeds: outcome === 'violated' && !(excess <= CURVE_RESOLUTION * first) };
     }
     if (toGap) sample = { ...sample, value: floatField.toNumber(scope[CONVERTED]), bound: toGap(sample.bound) };
+    if (hasStopped(scope)) sample = { ...sample, hasStopped: true };
     const other = byIteration.get(x);
     if (!other || value > other.value) byIteration.set(x, sample);
   }

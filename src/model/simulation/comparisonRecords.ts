@@ -79,8 +79,9 @@ export function comparisonRecords(
 ): ComparisonRecord[] {
   const { run, precision, only, step, within, mode, ignoresHypotheses, adjust } = options;
   const where = `theorem ${runner.underTest.id}, claim "${claimText(claim)}"`;
+  const excused = runner.underTest.theorem.method?.external?.excused;
   const comparerIn = (A: Field): Comparer =>
-    comparer(claim, A, where, { ignoresHypotheses, measured: measuredSymbols(runner.underTest) });
+    comparer(claim, A, where, { ignoresHypotheses, measured: measuredSymbols(runner.underTest), excused });
   const compared: ComparisonRecord[] = [];
   const collect = (comparison: Comparison, index: number, at: Record<string, number>): void => {
     compared.push({ comparison, entry, run, index, at });

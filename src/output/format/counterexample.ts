@@ -24,6 +24,7 @@ export function counterexampleLines(heading: string, counterexample: Counterexam
         ...sideRows(counterexample, relation),
         recomputationRow(counterexample),
         ...searchRows(refuter),
+        ['hint', ...(counterexample.hint ? [counterexample.hint] : [])],
       ],
       4,
     ),

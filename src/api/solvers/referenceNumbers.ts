@@ -1,0 +1,62 @@
+/**
+ * Lists the numbers of the reference in a comparison of iterates, each with a way to change it.
+ *
+ * The rule `x+ = x - eta*0.1^floor(k/50)*g(x)` with `set: { eta: 0.01 }` has three: eta, 0.1 and 50. The last two have
+ * no effect in the first 30 iterations, so plain SGD would match it there.
+ */
+
+import type { Expr } from '../../language/ir/nodes.js';
+import { allStatements, expressionsOf, subexpressions } from '../../language/ir/traverse.js';
+import { type Span, spanText } from '../../language/syntax/source.js';
+import type { GivenValues } from '../../model/simulation/givenValues.js';
+import type { Subject } from '../experiments/curves.js';
+import { type Reference, resolveReference } from './referenceRun.js';
+
+export interface ReferenceNumber {
+  /** Its symbol, or a description such as 'the number 50 in the update rule'. */
+  readonly name: string;
+  /** @throws {@link BoundlabError} if the method does not allow this multiple of the number. */
+  times(factor: number): Reference;
+}
+
+/** Lists the nonzero values of the parameters, and the numbers in the user's formulas and update rule. */
+export function listNumbers(subject: Subject, set: GivenValues, { values, theorem }: Reference): ReferenceNumber[] {
+  const withValue = (name: string, value: number | string) => resolveReference(subject, { ...set, [name]: value });
+  const ofValues = Object.entries(values).flatMap(([name, value]): ReferenceNumber[] => {
+    if (typeof value === 'number') return value === 0 ? [] : [{ name, times: (c) => withValue(name, c * value) }];
+    if (!(name in set)) return [];
+    return numeralsIn([theorem.parse(value)]).map((span) => ({
+      name: `the number ${spanText(span)} in ${name}`,
+      times: (factor) => withValue(name, scaled(span, factor)),
+    }));
+  });
+  const lines = [subject].flat().filter((line) => typeof line === 'string');
+  const formulas = allStatements(theorem.method!.checked?.statements ?? []).flatMap(expressionsOf);
+  const ofRule = numeralsIn(formulas)
+    .filter(({ source }) => lines.some((line) => line.includes(source.text)))
+    .map(
+      (span): ReferenceNumber => ({
+        name: `the number ${spanText(span)} in the update rule`,
+        times: (factor) =>
+          resolveReference(
+            lines.map((line) => line.replace(span.source.text, () => scaled(span, factor))),
+            set,
+          ),
+      }),
+    );
+  return [...ofValues, ...ofRule];
+}
+
+/** Returns the places of the nonzero numbers that were written, and not added by the reader. */
+const numeralsIn = (formulas: readonly Expr[]): Span[] =>
+  formulas
+    .flatMap((formula) => subexpressions(formula))
+    .filter(
+      (part) =>
+        part.op === 'literal' && Number(part.digits) !== 0 && Number(spanText(part.span)) === Number(part.digits),
+    )
+    .map(({ span }) => span);
+
+/** Returns the text around a number, with a multiple in its place. */
+const scaled = (span: Span, factor: number): string =>
+  `${span.source.text.slice(0, span.from)}(${factor * Number(spanText(span))})${span.source.text.slice(span.to)}`;

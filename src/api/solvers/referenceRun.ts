@@ -1,0 +1,188 @@
+/** Runs the known method with which `compareIterates` compares a solver, and allows for rounding in its iterates. */
+
+import { InstanceError, unsupportedOperation } from '../../common/errors.js';
+import { bindToProblem } from '../../engines/reproduce/curves/methodAlone.js';
+import { methodSymbols } from '../../engines/reproduce/planRun.js';
+import { evaluate, freeSymbols } from '../../language/ir/formula.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { inEngineSymbols, methodParameterTexts, symbolText } from '../../model/simulation/describe.js';
+import { type GivenValues, withoutFormulas } from '../../model/simulation/givenValues.js';
+import { interpretFloat } from '../../model/simulation/interpret.js';
+import { ITERATE_TOLERANCE } from '../../model/simulation/tolerances.js';
+import { methodParameters } from '../../model/simulation/trajectory.js';
+import { sharedArena } from '../../numerics/arena.js';
+import { seededStreams, watchedStreams } from '../../numerics/random.js';
+import { floatField, floatsOf } from '../../numerics/spaces/float64.js';
+import { listCurves, type Subject } from '../experiments/curves.js';
+import { expectFormulas } from '../theoremAt.js';
+import { type ComparisonProblem, drawingOracles, type NoiseSample } from './comparisonProblems.js';
+import { FLOAT32_SPACING } from './iterateRounding.js';
+import { solverSymbols } from './userSolver.js';
+
+type Values = Record<string, number>;
+
+/** The iterate x_k of the method. */
+export interface Step {
+  readonly k: number;
+  readonly x: readonly number[];
+  /** The gradients of the iteration that led to it. */
+  readonly gradients: readonly (readonly number[])[];
+  /** For each coordinate: its largest magnitude so far, and the distance that it has traveled. */
+  readonly sizes: readonly number[];
+  readonly lengths: readonly number[];
+}
+
+export interface ReferenceRun {
+  /** x_0, ..., x_T */
+  readonly iterates: readonly Step[];
+  /** The noise of its gradients, in their order. */
+  readonly samples: readonly NoiseSample[];
+}
+
+export type Reference = ReturnType<typeof resolveReference>;
+
+/**
+ * Returns the first coordinate in which a point differs from an iterate by more than rounding, or -1.
+ *
+ * @param spacing - The relative rounding error of the point.
+ */
+export function differingCoordinate(
+  point: readonly number[],
+  { k, x, sizes, lengths }: Step,
+  spacing = FLOAT32_SPACING,
+): number {
+  const { ulps, ofStep } = ITERATE_TOLERANCE;
+  return point.findIndex(
+    (entry, j) => !(Math.abs(entry - x[j]) <= ulps * spacing * k * sizes[j] + ofStep * lengths[j]),
+  );
+}
+
+export function resolveReference(reference: Subject, set: GivenValues = {}) {
+  expectFormulas(set);
+  const [curve, ...others] = listCurves([reference]);
+  const { loaded } = curve;
+  const name = loaded && !loaded.isUserTheorem ? loaded.id : curve.name;
+  if (others.length > 0 || Object.values(set).some(Array.isArray))
+    throw new InstanceError({ where: name, problem: 'each parameter needs one value, and not a list' });
+  const given = { ...curve.values, ...set };
+  const { theorem, values } = loaded ? { ...loaded, values: given } : bindToProblem(curve.method, given, {});
+  if (!theorem.method || theorem.system)
+    throw new InstanceError({
+      where: name,
+      problem: 'only a method with one sequence of iterates can be compared with a solver',
+      advice: 'Give an update rule, such as "x+ = x - eta*g(x)".',
+    });
+  // A method without a theorem already has its values as formulas.
+  const scopeAt = (T: number, { problem }: ComparisonProblem): Values =>
+    bindSymbols(name, theorem, loaded ? given : {}, { k: 0, T, d: problem.dim });
+  const symbolsAt = (T: number, on: ComparisonProblem): object => {
+    const { k: _, ...scope } = scopeAt(T, on);
+    const named = Object.entries(scope).map(([symbol, value]) => [symbolText(theorem, symbol), value]);
+    const parameters = methodParameters(theorem.method!, theorem.methodArguments, scope as never, floatField);
+    return solverSymbols({ ...withoutFormulas(values), ...Object.fromEntries(named) }, parameters);
+  };
+  return {
+    name,
+    values,
+    theorem,
+    rule: ruleOf(theorem, values),
+    symbolsAt,
+    run: (on: ComparisonProblem, T: number, round?: typeof Math.fround) =>
+      runReference(theorem, scopeAt(T, on), on, round),
+  };
+}
+
+export function ruleOf(theorem: Theorem, values: GivenValues): string[] {
+  const { rule, latex, parameters } = theorem.method!;
+  const defaults = Object.entries(parameters).map(([name, [, formula]]) => [name, formula]);
+  const formulas = {
+    ...Object.fromEntries(defaults),
+    ...methodParameterTexts(theorem.methodArguments, theorem.notation),
+  };
+  const derived = Object.entries(formulas).filter(([name, formula]) => formula !== name && !(name in values));
+  return [rule ?? latex, ...derived.map(([name, formula]) => `${name} = ${formula}`)];
+}
+
+/** Evaluates the symbols on which the iterates depend. None is chosen for the user, and no hypothesis is required. */
+function bindSymbols(where: string, theorem: Theorem, given: GivenValues, scope: Values): Values {
+  const unused = new Map(Object.entries(inEngineSymbols(theorem, given)));
+  function bind(symbol: string): void {
+    if (symbol in scope) return;
+    const name = symbolText(theorem, symbol);
+    const rule = theorem.parameters[symbol];
+    const isConditionNumber =
+      symbol === 'kappa' && !rule && !theorem.assumptions.some(({ symbols }) => symbols.includes(symbol));
+    const standard = isConditionNumber ? theorem.parse('L/mu') : undefined;
+    const definition = rule?.kind === 'formula' ? rule.formula : standard;
+    const formula = unused.has(symbol) ? theorem.parse(String(unused.get(symbol))) : definition;
+    if (!formula)
+      throw new InstanceError({
+        where,
+        problem: `${name} has no value`,
+        advice: `Set it, as in { set: { ${name}: ... } }, or ${name}=... in Python. The value 1 would hide a missing factor.`,
+      });
+    if (freeSymbols(formula).includes('k'))
+      throw new InstanceError({
+        where,
+        problem: `${name} is constant in this theorem`,
+        advice: 'Give an update rule.',
+      });
+    unused.delete(symbol);
+    freeSymbols(formula).forEach(bind);
+    scope[symbol] = evaluate(formula, scope);
+  }
+  methodSymbols(theorem).forEach(bind);
+  const [extra] = unused.keys();
+  if (extra === undefined) return scope;
+  throw new InstanceError({ where, problem: `the method does not use the value of ${extra}`, advice: 'Remove it.' });
+}
+
+/**
+ * Runs a theorem's method for `scope.T` iterations.
+ *
+ * @param round - Is applied to the arguments and results of the value and the gradient.
+ * @throws {@link UnsupportedError} if the method calls an oracle that the problem lacks.
+ */
+function runReference(theorem: Theorem, scope: Values, on: ComparisonProblem, round = (x: number) => x): ReferenceRun {
+  const { dim, start, facts } = on.problem;
+  const { oracles, samples } = drawingOracles(on);
+  const received: number[][] = [];
+  const gradient = (x: Float64Array, out: Float64Array): void => {
+    out.set(oracles.gradient(x.map(round)).map(round));
+    received.push([...out]);
+  };
+  const exactValue = (x: Float64Array): number => round(oracles.value(x.map(round)));
+  const value = on.isNoisy ? unsupportedOperation('the problem has no exact values') : exactValue;
+  const draw = unsupportedOperation('the method draws random numbers, which the solver cannot share');
+  const setup = {
+    // Without the facts, the Hessian and the exact line search exist only where the problem provides them.
+    problem: { ...on.problem, facts: {}, objective: { dim, float64: () => ({ value, gradient }) } },
+    noise: { facts: {}, float64: () => gradient },
+  };
+  const parameters = methodParameters(theorem.method!, theorem.methodArguments, scope as never, floatField);
+  return sharedArena().during(() => {
+    const { space, oracle, vectorFrom } = interpretFloat(setup, sharedArena());
+    // The engine would take the proximal map of any penalty for a projection.
+    if (!facts.constrained) Object.assign(oracle, { project: unsupportedOperation('the problem has no feasible set') });
+    const streams = watchedStreams(seededStreams('compare iterates'), draw);
+    const started = theorem.method!.init({ space, oracle, start: vectorFrom(start), streams }, parameters as never);
+    const step = typeof started === 'function' ? started : started.step;
+    const x = vectorFrom(start);
+    const iterates: Step[] = [
+      { k: 0, x: start, gradients: [], sizes: start.map(Math.abs), lengths: start.map(() => 0) },
+    ];
+    for (let k = 0; k < scope.T; k++) {
+      step(x, k);
+      iterates.push(stepAfter(iterates[k], Array.from(floatsOf(x)), received.splice(0)));
+    }
+    return { iterates, samples };
+  });
+}
+
+const stepAfter = (previous: Step, x: readonly number[], gradients: Step['gradients']): Step => ({
+  k: previous.k + 1,
+  x,
+  gradients,
+  sizes: x.map((entry, j) => Math.max(previous.sizes[j], Math.abs(entry))),
+  lengths: x.map((entry, j) => previous.lengths[j] + Math.abs(entry - previous.x[j])),
+});
