@@ -29,6 +29,25 @@ export const stopping = (tolerance: number): Solver =>
     }
   };
 
+/** Without mu, it has the momentum for convex functions. */
+export const nesterov = (bug?: string): Solver =>
+  function* (gradient, x, steps, { L, mu = 0 }) {
+    const root = bug === 'no root' ? mu / L : Math.sqrt(mu / L);
+    for (let k = 0, y = x, t = 1; k < steps; k++) {
+      const previous = x;
+      const last = t;
+      t = (1 + Math.sqrt(1 + 4 * t * t)) / 2;
+      if (bug !== 'an idle first step' || k > 0) x = minus(y, gradient(bug === 'the gradient at x' ? x : y), 1 / L);
+      y = minus(x, minus(previous, x), mu > 0 ? (1 - root) / (1 + root) : (last - 1) / t);
+      yield x;
+    }
+  };
+
+/** Lists x_0, ..., x_{T-1}, as a solver does that records each point before its step. */
+export const beforeStep =
+  (solver: Solver): Solver =>
+  (...args) => [args[1], ...pointsOf(solver, args).slice(0, -1)];
+
 type Arguments = Parameters<Solver>;
 
 const pointsOf = (solver: Solver, args: Arguments): number[][] => [...(solver(...args) as Iterable<number[]>)];

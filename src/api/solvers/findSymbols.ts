@@ -1,5 +1,6 @@
 /** Finds out which symbols the user's function reads, by calling it with typical values. */
 
+import { DefinitionError } from '../../common/errors.js';
 import { typicalValue } from '../../language/ir/boundCode.js';
 
 interface Trial {
@@ -22,8 +23,10 @@ export function findSymbols(call: (symbols: never) => number[], { withheld = [],
   let hasResult = false;
   try {
     hasResult = call(new Proxy(oracles, { get }) as never).every(Number.isFinite);
-  } catch {
-    // The function has read its parameters by now. If the error is real, the first run reports it.
+  } catch (error) {
+    // A wrong form of the result does not depend on the values.
+    if (error instanceof DefinitionError) throw error;
+    // The function has read its parameters by now. If any other error is real, the first run reports it.
   }
   return { names: [...names], hasResult };
 }

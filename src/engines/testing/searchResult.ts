@@ -2,7 +2,7 @@
 
 import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
 import type { Violation } from './claimResult.js';
-import type { TestedSizes } from './verdict.js';
+import type { RatioGrowth, TestedSizes } from './verdict.js';
 
 /** The result for one claim. A ratio is measured/bound. */
 export interface ClaimSearchResult {
@@ -16,6 +16,7 @@ export interface ClaimSearchResult {
   readonly maxRatio?: number;
   /** The largest ratio at the horizons that are too long for performance estimation (PEP). */
   readonly lateRatio?: number;
+  readonly growth?: RatioGrowth;
   /**
    * From the unbounded ranges: the smallest and the largest tested value of each symbol, and the undecided test cases.
    */

@@ -116,8 +116,18 @@ export function discardedLines(claims: readonly ClaimVerdict[]): string[] {
   ];
 }
 
+/** Warns of each claim that may fail after the longest tested horizon. */
+export const growthLines = (verdict: Verdict): string[] =>
+  verdict.claims.flatMap(({ index, growth }) =>
+    growth
+      ? `${claimPrefix(verdict, index)}the bound may fail later: measured/bound is ${formatNumber(growth.ratio, 2)} at ` +
+        `k = ${formatCount(growth.horizon)}, and still grows like k^${formatNumber(growth.exponent, 2)}`
+      : [],
+  );
+
 /** The lines that a test runner prints for a passing check, since it shows no report. */
 export const caveats = (verdict: Verdict): string[] => [
+  ...growthLines(verdict),
   ...discardedLines(verdict.claims),
   ...(verdict.uncompared ?? []),
   ...warnings(verdict),

@@ -18,6 +18,7 @@ import {
   assertedClaims,
   claimPrefix,
   evidenceRows,
+  growthLines,
   insensitiveConstantsText,
   isClaimProved,
   ratioText,
@@ -123,6 +124,7 @@ export function explainVerdict(verdict: Verdict, options: ExplanationOptions = {
   const { name, unused = [], highlight, commands = true } = options;
   const header = [
     ...verdictLines(verdict, name ?? verdict.id, highlight),
+    ...growthWarnings(verdict),
     ...claimLines(verdict),
     // `argument`, the name of the theorem on the command line, is set only for a user's own theorem. Its author should
     // see how the formulas were parsed.
@@ -135,8 +137,10 @@ export function explainVerdict(verdict: Verdict, options: ExplanationOptions = {
 /** Formats a verdict without its headline and its reading, which the page typesets. */
 export function explainFindings(verdict: Verdict, unused: readonly string[] = []): string {
   const claims = verdict.claims.length > 1 ? claimLines(verdict) : [];
-  return joinSections([claims, unusedLines(unused), ...evidenceSections(verdict)]);
+  return joinSections([growthWarnings(verdict), claims, unusedLines(unused), ...evidenceSections(verdict)]);
 }
+
+const growthWarnings = (verdict: Verdict): string[] => formatRows([['Warning:', ...growthLines(verdict)]], 2);
 
 const unusedLines = (unused: readonly string[]): string[] =>
   formatRows([['Unused:', ...unused.map((part) => `no formula has ${part}`)]], 2);

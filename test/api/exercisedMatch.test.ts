@@ -1,0 +1,92 @@
+/** `toMatchIterates` passes only what it has exercised, and says what it has not. */
+import { describe, expect, it } from 'vitest';
+import { compareIterates } from '../../src/api/solvers/compareIterates.js';
+import type { Solver } from '../../src/index.js';
+import { explainMatch, matchCaveats } from '../../src/output/format/iterate.js';
+import { beforeStep, descent, FORMS, lastOnly, minus, nesterov, stopping } from '../support/solvers.js';
+
+const DECAYING = 'x+ = x - eta*0.1^floor(k/P)*g(x)';
+
+/** SGD whose step size 0.1 falls tenfold after each period. */
+const decaying = (period: number): Solver =>
+  function* (gradient, x, steps) {
+    for (let k = 0; k < steps; k++) yield (x = minus(x, gradient(x), 0.1 * 0.1 ** Math.floor(k / period)));
+  };
+
+describe('a number that has no effect in the first 30 steps', () => {
+  it.each<[string, string, Record<string, number | string>]>([
+    ['a parameter', DECAYING, { eta: 0.1, P: 100 }],
+    ['a number in the update rule', 'x+ = x - 0.1*0.1^floor(k/100)*g(x)', {}],
+    ['a number in a formula', 'stochasticGradientDescent', { eta: '0.1*0.1^floor(k/100)' }],
+  ])('lengthens the run if it is %s', (_, reference, set) => {
+    expect(compareIterates(decaying(Infinity), reference, { set }).difference?.k).toBe(101);
+    const match = compareIterates(decaying(100), reference, { set });
+    expect(match.difference).toBeUndefined();
+    expect(matchCaveats(match)).toEqual([]);
+  });
+
+  it('also lengthens the run of a solver that returns only its last iterate', () => {
+    const set = { eta: 0.1, P: 100 };
+    expect(compareIterates(lastOnly(decaying(Infinity)), DECAYING, { set }).difference).toBeDefined();
+    expect(compareIterates(lastOnly(decaying(100)), DECAYING, { set }).difference).toBeUndefined();
+  });
+
+  it('is named if the longest run does not reach it', () => {
+    const match = compareIterates(decaying(Infinity), DECAYING, { set: { eta: 0.1, P: 5000 } });
+    expect(matchCaveats(match)).toContainEqual(expect.stringMatching(/^P is not tested: .* 1,920 iterates/));
+  });
+
+  it('is named, and does not lengthen a given number of steps', () => {
+    const match = compareIterates(decaying(Infinity), DECAYING, { set: { eta: 0.1, P: 100 }, steps: 20 });
+    expect(match).toMatchObject({ steps: 20, untested: { names: expect.arrayContaining(['P']) } });
+  });
+});
+
+describe('the problems', () => {
+  it('have an odd dimension, on which a loop that is unrolled by two fails', () => {
+    const unrolled: Solver = function* (gradient, x, steps) {
+      const paired = x.length - (x.length % 2);
+      for (let k = 0; k < steps; k++) yield (x = gradient(x).map((g, j) => x[j] - (j < paired ? 0.1 * g : 0)));
+    };
+    expect(compareIterates(unrolled, 'gradientDescent', { set: { eta: 0.1 } }).difference).toBeDefined();
+  });
+
+  const logging = (solver: Solver): Solver =>
+    function* (gradient, start, ...others) {
+      for (const x of solver(gradient, start, ...others) as Iterable<number[]>) {
+        yield x;
+        for (const point of [x, start, x.map((entry) => 2 * entry)]) gradient(point);
+      }
+    };
+  const options = { set: { L: 2, mu: 0.02 } };
+  const id = 'momentum/nesterov-strongly-convex';
+
+  it.each(Object.entries(FORMS))('keep their noise if a solver logs other gradients and %s', (_, wrap) => {
+    expect(compareIterates(wrap(logging(nesterov())), id, options).difference).toBeUndefined();
+  });
+
+  it('still tell the gradient at x from that at the extrapolated point', () => {
+    expect(compareIterates(logging(nesterov('the gradient at x')), id, options).difference?.k).toBe(2);
+  });
+});
+
+describe('a solver that records x before its step', () => {
+  it('is refused if its points are those of its gradients', () => {
+    const compare = () => compareIterates(beforeStep(descent()), 'gradientDescent', { set: { eta: 0.1 } });
+    expect(compare).toThrow('may record x before its step');
+  });
+
+  it('gets a hint otherwise', () => {
+    const match = compareIterates(beforeStep(nesterov()), 'momentum/nesterov-strongly-convex', {
+      set: { L: 2, mu: 0.02 },
+    });
+    expect(explainMatch(match)).toMatch(/may record x before its\s+step/);
+  });
+});
+
+it('says that a solver has stopped while the method went on', () => {
+  const solver = Object.assign(stopping(0.5), { stopsAt: 0.5 });
+  const match = compareIterates(solver, 'gradientDescent', { set: { eta: 0.5 } });
+  expect(match.difference).toBeUndefined();
+  expect(matchCaveats(match)).toContainEqual(expect.stringContaining('the solver has stopped'));
+});
