@@ -14,6 +14,7 @@ import { userName } from '../language/ir/symbols.js';
 import { references, rewrite } from '../language/ir/traverse.js';
 import { notationField } from '../language/print/notation.js';
 import { withParameters } from '../model/definitions/applyChange.js';
+import { leadOf } from '../model/definitions/claim.js';
 import type { Theorem } from '../model/definitions/theorem.js';
 import { bindParameters, definedParameters } from '../model/simulation/bindParameters.js';
 import { inEngineSymbols, parameterText } from '../model/simulation/describe.js';
@@ -46,6 +47,8 @@ export interface AskResult extends Answer {
   readonly passed: boolean;
   /** The theorem's own symbols. The formulas use them, and `k` in the other fields is the number of iterations done. */
   readonly notation?: Notation;
+  /** For a claim about x_{k+1}, this is 1: the k of the answer is that of the claim plus this. */
+  readonly lead?: number;
 }
 
 const OPTION_NAMES = ['claimIndex', 'set', 'steps', 'proof', 'cache'];
@@ -79,6 +82,7 @@ export function ask<Id extends string>(
   return answerUnknowns(theorem, options, control).map(({ question, answer }) => ({
     ...answer,
     ...notationField(question.underTest.theorem.notation),
+    ...leadOf(question.underTest.theorem.claims[question.claim]),
     outcome: decideOutcome(answer),
     passed: decideOutcome(answer) === 'passed',
   }));

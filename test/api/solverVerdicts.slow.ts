@@ -100,7 +100,7 @@ describe('the constants of the problem', () => {
   ])('reach a solver with %s in a run', (_, solver) => {
     const byHand = [...(solver(gradientOf, [1, 1, 1], 20, constants as never) as Iterable<number[]>)];
     const { rows } = run(solver, { on: quadratic, steps: 20 });
-    expect(rows.at(-1)!.value / lossOf(byHand.at(-1)!)).toBeCloseTo(1, 6);
+    expect(rows.at(-1)!.value! / lossOf(byHand.at(-1)!)).toBeCloseTo(1, 6);
   });
 
   it("include Delta for Polyak's step size, although the bound does not", () => {

@@ -9,7 +9,7 @@ import { iterationText } from '../../language/print/notation.js';
 import { checkHypotheses, sample } from '../../model/problems/generators.js';
 import { determinedParameters } from '../../model/simulation/bindParameters.js';
 import { inEngineSymbols } from '../../model/simulation/describe.js';
-import { drawTestCase, NeverFits } from '../../model/simulation/generateTestCase.js';
+import { AS_GIVEN, drawTestCase, NeverFits } from '../../model/simulation/generateTestCase.js';
 import {
   type NamedInstance,
   resolveDeclaredCase,
@@ -252,7 +252,7 @@ function drawMissingParts(underTest: TheoremUnderTest, { instance, parameters }:
   );
   const combination =
     fitting.length > 0 ? fitting[(hash(seed, 'noise') >>> 0) % fitting.length] : combinationOf(underTest, {}, instance);
-  const given = { instance: { slack: undefined, ...instance }, parameters };
+  const given = { instance: { ...AS_GIVEN, ...instance }, parameters };
   return rejectUnfit(underTest, () => drawTestCase(underTest, combination, seed, 0, undefined, given, ATTEMPTS));
 }
 

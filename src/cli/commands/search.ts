@@ -208,7 +208,7 @@ function searchText(output: SearchOutput, name: string): string {
     formatRows(reason ? [['Reason', reason]] : [], 2),
     counterexample
       ? counterexampleLines('Counterexample', counterexample)
-      : [`  Closest to the bound${atText(record.at, description.notation)}`, ...formatRows(rows, 4)],
+      : [`  Closest to the bound${atText(record.at, description)}`, ...formatRows(rows, 4)],
     replay ? [`  Reproduce:  ${replay}`] : [],
     [`${plural(evaluations, 'evaluation')} (seed ${seed})`],
   ]);

@@ -99,7 +99,8 @@ export function stated({ underTest, claim }: Question, right: Expr, where: Answe
   const [first = 0] = where.k ?? [];
   const claims = theorem.claims.map((stated, i): Claim => {
     const when = conjunction([first > 1 ? fromIteration(first) : undefined, stated.when]);
-    return i === claim ? { ...stated, right, when, proof: undefined } : stated;
+    // An answer restates the claim with k as the number of iterations, so it has no lead.
+    return i === claim ? { ...stated, right, when, lead: undefined, proof: undefined } : stated;
   });
   const fixedValue = ({ variable: { symbol } }: Reference): Expr | undefined => {
     const [low, high] = theorem.parameters[symbol]?.kind === 'range' ? (where[symbol] ?? []) : [];

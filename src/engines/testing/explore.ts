@@ -1,6 +1,7 @@
 /** Runs the adversarial search by itself, in independent rounds, for `check --budget`. */
 
 import { InstanceError } from '../../common/errors.js';
+import { leadOf } from '../../model/definitions/claim.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
 import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
 import { claimStatement } from '../../model/simulation/describe.js';
@@ -70,7 +71,10 @@ export function explore(id: string, theorem: Theorem, library: Library, options:
       ? {
           best,
           statement: claimStatement(theorem.claims[best.claim]),
-          description: describeCase(underTest, { instance: best.instance, parameters: best.params } as TestCase),
+          description: {
+            ...describeCase(underTest, { instance: best.instance, parameters: best.params } as TestCase),
+            ...leadOf(theorem.claims[best.claim]),
+          },
         }
       : { best };
   for (const { index, claim } of goals) {

@@ -3,7 +3,7 @@
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { formulaText } from '../../language/print/formula.js';
 import { iterationText } from '../../language/print/notation.js';
-import { averagedIn, type Claim, isQualitativeLimit } from '../../model/definitions/claim.js';
+import { averagedIn, type Claim, isQualitativeLimit, leadOf } from '../../model/definitions/claim.js';
 import { firstAsymptoticIndex, type Theorem } from '../../model/definitions/theorem.js';
 import { hasDiverged } from '../../model/simulation/compare.js';
 import {
@@ -106,7 +106,10 @@ export function replay(id: string, theorem: Theorem, library: Library, options: 
     scenario: entry.scenario,
     instance: testCase.instance,
     params: testCase.parameters,
-    description: describeCase(underTest, testCase, mode === 'every-run' ? { seed, index: run } : undefined),
+    description: {
+      ...describeCase(underTest, testCase, mode === 'every-run' ? { seed, index: run } : undefined),
+      ...leadOf(claim),
+    },
   };
   const compared = mode && compareAgain(runner, claim, { entry, run, mode, at: options.at });
   const needsSampling = mode === 'probability' && compared?.verdict === 'inconclusive';

@@ -51,6 +51,8 @@ export interface Context {
   readonly isIndexed?: boolean;
   /** The name of the objective. */
   readonly objective?: string;
+  /** For a composite problem, the whole objective, such as 'f + h'. */
+  readonly wholeObjective?: string;
   /** Whether a proximal step on the objective leaves out the nonsmooth term. */
   readonly isSplit?: boolean;
   /** Whether nothing is assumed about stochastic gradients. Then g(x) is a subgradient. */

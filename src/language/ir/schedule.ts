@@ -24,6 +24,8 @@ export interface Schedule {
   move(expr: Expr): Expr;
   /** The first k at which all values exist. */
   readonly first: number;
+  /** The number of iterations by which the claim was moved back. */
+  readonly lead?: number;
   /** `k = T` for a claim about the last iteration. */
   readonly atHorizon?: Expr;
 }
@@ -48,7 +50,9 @@ export function scheduleOf(parts: readonly Expr[], isAnytime: () => boolean, lea
   // One iteration before the start is the initial value by convention. Anything earlier does not exist.
   const first = Math.max(fixed, Math.max(offset, 0) + Math.max(earliest < -1 ? -earliest : 0, firstWithTerms(all)));
   if (horizonOffset === -Infinity)
-    return { first, move: (expr) => (offset > 0 ? substitute(expr, COUNTER, plus(NOW, -offset)) : expr) };
+    return offset > 0
+      ? { first, lead: offset, move: (expr) => substitute(expr, COUNTER, plus(NOW, -offset)) }
+      : { first, move: (expr) => expr };
   const culprit = parts.find((part) => availableAfter(part).horizonOffset === horizonOffset)!;
   if (horizonOffset > 0 && !isAnytime())
     fail(

@@ -11,11 +11,19 @@ export const notationField = (notation: Notation | undefined): { readonly notati
     ? { notation }
     : {};
 
-/** Returns the value of the user's counter after some iterations: 'k = 3', or 't = 4' if t counts from 1. */
-export const iterationText = (iterations: number | readonly number[], { counter, first } = DEFAULT_NOTATION): string =>
+/**
+ * Returns the value of the user's counter after some iterations: 'k = 3', or 't = 4' if t counts from 1.
+ *
+ * @param lead - That of the claim. One about x_{k+1} is compared after 3 iterations for k = 2.
+ */
+export const iterationText = (
+  iterations: number | readonly number[],
+  { counter, first } = DEFAULT_NOTATION,
+  lead = 0,
+): string =>
   `${counter} = ${[iterations]
     .flat()
-    .map((k) => k + first)
+    .map((k) => k + first - lead)
     .join(', ')}`;
 
 /** Returns 'x_0', or 'w_1' for an iterate w that is counted from 1. */

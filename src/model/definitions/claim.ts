@@ -128,6 +128,11 @@ export interface Claim {
   readonly right: Expr;
   /** The condition under which the claim applies to a row. Default: all rows. */
   readonly when?: Expr;
+  /**
+   * Set if the claim looks ahead. `f(x_{k+1}) <= f(x_k)` has the lead 1: the engines compare f(x_k) with f(x_{k-1}), so
+   * their k is that of the author plus 1.
+   */
+  readonly lead?: number;
   /** The assumptions of this claim in addition to the theorem's, such as 'quadratic'. */
   readonly assumes: readonly Requirement[];
   readonly quantifier: Quantifier;
@@ -145,6 +150,12 @@ export interface Claim {
   /** The author's sketch of a proof. */
   readonly proofSketch?: readonly ReasonedLine[];
 }
+
+/** Returns the field `lead` of a result about a claim, which is left out if there is none. */
+export const leadOf = ({ lead }: Pick<Claim, 'lead'>): Pick<Claim, 'lead'> => (lead ? { lead } : {});
+
+/** Returns the author's k for the comparison after some iterations. */
+export const ownIteration = ({ lead = 0 }: Pick<Claim, 'lead'>, iterations: number): number => iterations - lead;
 
 /** One step of a proof sketch. It is parsed and typeset, but not verified. */
 export interface ReasonedLine {

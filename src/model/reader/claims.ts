@@ -33,6 +33,7 @@ export interface ClaimParts {
   readonly right: Expr;
   readonly when?: Expr;
   readonly quantifier: Quantifier;
+  readonly lead?: number;
 }
 
 /** A claim before (`checked`) and after (`parts`) its conversion by `formulas`. */
@@ -125,7 +126,7 @@ export class ClaimReader {
       quantifier: this.readQuantifier(checked, formulas, right),
     };
     const when = conjunction([baseParts.when, this.extraCondition(baseParts)]);
-    const parts = { ...baseParts, when };
+    const parts = { ...baseParts, when, ...(formulas.lead && { lead: formulas.lead }) };
 
     const isMeasured = (formula: Expr): boolean => leavesOf(formula).some(this.isMeasured);
     const isInequality = parts.is === '<=' || parts.is === '>=';

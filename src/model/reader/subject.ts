@@ -34,6 +34,8 @@ export type FieldName = (field: string) => string;
 export interface ClaimFormulas {
   /** Shifts the iteration indices in a part of the claim, so that it needs no value from after iteration k. */
   reindex(expr: Expr): Expr;
+  /** The size of that shift, if there is one. */
+  readonly lead?: number;
   formula(expr: Expr): Expr;
   /** Returns the condition of the claim, with the conditions under which its values exist. */
   condition(sides: readonly Expr[]): Expr | undefined;

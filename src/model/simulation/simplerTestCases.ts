@@ -14,6 +14,9 @@ export function* simplerTestCases({ library, theorem }: TheoremUnderTest, testCa
   const { instance, parameters } = testCase;
   const { slack, ...tight } = instance;
   if (slack) yield { ...testCase, instance: tight };
+  const { offset = 0, ...unshifted } = instance;
+  if (offset !== 0) yield { ...testCase, instance: unshifted };
+  if (Math.abs(offset) > 1) yield { ...testCase, instance: { ...instance, offset: Math.sign(offset) } };
   if (instance.pointOffsets) yield { ...testCase, instance: { ...instance, pointOffsets: undefined } };
   const { T, ...others } = parameters;
   const [shortest] = theorem.horizon;

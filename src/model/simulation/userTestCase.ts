@@ -16,7 +16,7 @@ import { checkHypotheses } from '../problems/generators.js';
 import { type BrokenHypothesis, brokenConditions } from './admissibility.js';
 import { bindParameters, definedParameters, withDefaults } from './bindParameters.js';
 import { inEngineSymbols, symbolText } from './describe.js';
-import { drawTestCase, NeverFits, type ScenarioCombination } from './generateTestCase.js';
+import { AS_GIVEN, drawTestCase, NeverFits, type ScenarioCombination } from './generateTestCase.js';
 import { claimedHorizons, hypothesesOf, isOfFamily } from './hypotheses.js';
 import {
   buildSetup,
@@ -95,7 +95,7 @@ export function completeTestCase(underTest: TheoremUnderTest, given: UserTestCas
     );
   }
   const combination = combinationOf(underTest, given, instance);
-  const fixed = { instance: { slack: undefined, ...instance }, parameters };
+  const fixed = { instance: { ...AS_GIVEN, ...instance }, parameters };
   return expectHypotheses(underTest, drawTestCase(underTest, combination, seed, 0, undefined, fixed), given, why);
 }
 
@@ -117,7 +117,7 @@ function fittingTestCase(
           seed,
           draw,
           undefined,
-          { instance: { slack: undefined }, parameters },
+          { instance: AS_GIVEN, parameters },
           1,
         );
         if (outsideTheorem(underTest, testCase) === undefined) return testCase;
@@ -152,7 +152,7 @@ function composedOf(underTest: TheoremUnderTest, { instance, scenario }: UserTes
       received: formatValue(instance),
       advice: SEE_EXAMPLES,
     });
-  const fields: readonly string[] = [...PARTS, 'pointOffsets', 'slack', 'overrides'];
+  const fields: readonly string[] = [...PARTS, 'offset', 'pointOffsets', 'slack', 'overrides'];
   const parts = Object.keys(instance).filter((key) => fields.includes(key));
   const composed = (parts.length > 0 ? instance : bare(underTest, instance, scenario)) as ComposedInstance;
   const extra = Object.keys(composed).find((key) => !fields.includes(key));

@@ -17,6 +17,7 @@ import {
 } from '../../common/layout.js';
 import type { BestSchedule } from '../../engines/inference/bestSchedule.js';
 import { rangeText } from '../../engines/inference/validity.js';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import type { Notation } from '../../language/ir/nodes.js';
 import { inUserSymbols, iterationText } from '../../language/print/notation.js';
 import { type ExplanationOptions, type Headline, headlineLines } from './explain.js';
@@ -28,7 +29,11 @@ export function explainAnswer(answer: AskResult, { name, highlight }: Explanatio
   const formula =
     result === undefined ? [] : [`  ${result}${where ? `   for ${rangeText(inUserSymbols(where, notation))}` : ''}`];
   const rows: LabeledRow[] = [
-    ['Notation', ...Object.entries(symbols).map(([symbol, definition]) => `${symbol}: ${definition}`)],
+    [
+      'Notation',
+      ...counterLines(answer),
+      ...Object.entries(symbols).map(([symbol, definition]) => `${symbol}: ${definition}`),
+    ],
     ['Claimed bound', ...publishedLines(answer)],
     result === undefined ? ['Reason', answer.why ?? ''] : ['Numerical fit', ...fitLines(answer)],
     ['Relaxation', ...(answer.relaxationReason ? [`the values are upper bounds: ${answer.relaxationReason}`] : [])],
@@ -52,6 +57,10 @@ function answerHeadline({ status, published, result }: AskResult): Headline {
   if (status === 'none') return { label: 'NO FORMULA FOUND' };
   if (status === 'proved') return { label: 'FOUND AND PROVED' };
   return { label: 'FOUND', remark: 'matches the computed values; not proved' };
+}
+
+function counterLines({ lead, notation: { counter } = DEFAULT_NOTATION }: AskResult): string[] {
+  return lead ? [`${counter}: the index of the last iterate, which is ${counter} + ${lead} in your claim`] : [];
 }
 
 function publishedLines({ published, notation }: AskResult): string[] {

@@ -4,9 +4,8 @@ import { Decimal } from 'decimal.js';
 import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from '../../common/layout.js';
 import type { CaseDescription, Counterexample } from '../../engines/testing/verdict.js';
 import { type Refuter, SEARCHES } from '../../engines/testing/verdict.js';
-import type { Notation } from '../../language/ir/nodes.js';
 import { inUserSymbols, startText } from '../../language/print/notation.js';
-import type { Relation } from '../../model/definitions/claim.js';
+import { ownIteration, type Relation } from '../../model/definitions/claim.js';
 import { AXES } from '../../model/problems/assumption.js';
 import type { ComposedInstance } from '../../model/simulation/prepareTestCase.js';
 import { formatData, formatFields, isRecord } from './data.js';
@@ -17,7 +16,7 @@ type Sides = Pick<Counterexample, 'measured' | 'bound'>;
 export function counterexampleLines(heading: string, counterexample: Counterexample, refuter?: Refuter): string[] {
   const { instance, description, relation, at } = counterexample;
   return [
-    `  ${heading}${atText(at, description.notation)} (${confirmation(counterexample)})`,
+    `  ${heading}${atText(at, description)} (${confirmation(counterexample)})`,
     ...formatRows(
       [
         ...testCaseRows(instance, description),
@@ -43,8 +42,13 @@ const searchRows = (refuter?: Refuter): LabeledRow[] =>
     : [];
 
 /** Returns ' at k = 3', or '' for a claim that is not about an iteration. */
-export const atText = (at: Counterexample['at'], notation?: Notation): string =>
-  Object.keys(at).length > 0 ? ` at ${formatValues(inUserSymbols(at, notation))}` : '';
+export function atText(
+  at: Counterexample['at'],
+  { notation, lead }: Pick<CaseDescription, 'notation' | 'lead'>,
+): string {
+  const own = at.k === undefined ? at : { ...at, k: ownIteration({ lead }, at.k) };
+  return Object.keys(at).length > 0 ? ` at ${formatValues(inUserSymbols(own, notation))}` : '';
+}
 
 /** Splits a left side such as 'mean 0.51', 'frequency 0.2' or 'probability 0.25' into the statistic and its value. */
 function splitStatistic(measured: string): { statistic?: string; value: string } {
@@ -93,6 +97,7 @@ export function testCaseRows(instance: unknown, description: CaseDescription): L
         `${titles[axis]}${dimension}`,
         ...(axis === 'objective' && formula ? [formula] : []),
         ...fieldsOf((axis === 'objective' && formulaData) || component.instance),
+        ...(axis === 'objective' && components.offset ? [`with ${formatNumber(components.offset)} added to f`] : []),
       ],
     ];
   });

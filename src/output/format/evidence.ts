@@ -189,7 +189,7 @@ function worstCaseLines(verdict: Verdict): string[] {
   return lines;
 }
 
-function worstCaseText(records: readonly ExactRecord[], { notation, auxiliaryParameters }: Verdict): string {
+function worstCaseText(records: readonly ExactRecord[], { notation, auxiliaryParameters, claims }: Verdict): string {
   const horizons = [...new Set(records.map(({ horizon }) => horizon))].sort((a, b) => a - b);
   const fixed = Object.entries(records[0].symbols).filter(
     ([symbol, value]) => symbol !== 'T' && records.every(({ symbols }) => symbols[symbol] === value),
@@ -209,7 +209,7 @@ function worstCaseText(records: readonly ExactRecord[], { notation, auxiliaryPar
     : isExact && ratios.every(isAttained)
       ? 'equals the bound'
       : `worst/bound <= ${formatRatio(Math.max(...ratios))}`;
-  return `${result} at ${iterationText(horizons, notation)}${values}${isExact ? '' : ' (a relaxation)'}`;
+  return `${result} at ${iterationText(horizons, notation, claims[records[0].claim].lead)}${values}${isExact ? '' : ' (a relaxation)'}`;
 }
 
 function mutantLines({ mutants }: Verdict): string[] {

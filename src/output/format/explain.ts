@@ -9,7 +9,9 @@ import { verdictStatus } from '../../api/verdictStatus.js';
 import { COLUMNS, formatRows, joinSections, type LabeledRow, plural, wrap } from '../../common/layout.js';
 import { shellWord } from '../../common/shell.js';
 import { type ClaimVerdict, type Counterexample, EVERY_RUN, type Verdict } from '../../engines/testing/verdict.js';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
 import { NO_FORMULA } from '../../language/ir/boundCode.js';
+import { iterationText } from '../../language/print/notation.js';
 import { STAGES } from '../../model/definitions/theorem.js';
 import { NO_NOISE_SCENARIO } from '../../model/problems/scenario.js';
 import type { ComposedInstance } from '../../model/simulation/prepareTestCase.js';
@@ -272,10 +274,9 @@ function nextSteps(verdict: Verdict): string[] {
   const { label } = headline(verdict);
   if (label === VIOLATED.label) {
     const check = command('check', ...seedFlag, ...(level === 'default' ? [] : [`--level ${level}`]));
-    const canInfer = worstCases.some(({ claim }) => claim === counterexample?.claim);
     return [
       step('Reproduce', (counterexample && replayCommand(counterexample)) ?? check),
-      ...(canInfer ? hint('replace the bound with ? and run `boundlab ask` to infer a valid one.') : []),
+      ...violationHints(verdict).flatMap(hint),
     ];
   }
   if (label === GROWS.label) return hint('to get a counterexample, limit the constant, as in --max-constant 100.');
@@ -292,6 +293,23 @@ function nextSteps(verdict: Verdict): string[] {
     verdict.argument !== undefined && worstCases.length > 0 && verdict.stageReasons.proof !== NO_FORMULA;
   if (label === HOLDS.label) return mayHaveProof ? [step('Look for a proof', command('prove'))] : [];
   return label in HINTS ? hint(HINTS[label]) : [];
+}
+
+function violationHints({ counterexample, worstCases }: Verdict): string[] {
+  const notation = counterexample?.description.notation ?? DEFAULT_NOTATION;
+  const later = `when ${notation.counter} >= ${notation.first + 1}`;
+  if ((counterexample?.instance as ComposedInstance | undefined)?.offset)
+    return ['no assumption fixes the values of f. Write f(x) - f* in place of f(x), or assume nonnegative.'];
+  const isAtStart = counterexample?.at.k === 0;
+  const canInfer = worstCases.some(({ claim }) => claim === counterexample?.claim);
+  return [
+    ...(isAtStart
+      ? [
+          `at ${iterationText(0, notation)}, no step has been made. If the claim is about later iterates, add "${later}".`,
+        ]
+      : []),
+    ...(canInfer ? ['replace the bound with ? and run `boundlab ask` to infer a valid one.'] : []),
+  ];
 }
 
 const HINTS: Readonly<Record<string, string>> = {

@@ -37,7 +37,7 @@ export function explainReplay(result: Replay, theorem: Theorem, options: ReplayE
       ...(statement === claim.statement ? [] : [`  The claim has changed; it was: ${statement}`]),
     ],
     [
-      `  ${verdict === 'violated' ? 'Counterexample' : 'Test case'}${atText(at, description.notation)} (${precise ? `recomputed ${arithmetic}` : 'statistical test, repeated'})`,
+      `  ${verdict === 'violated' ? 'Counterexample' : 'Test case'}${atText(at, description)} (${precise ? `recomputed ${arithmetic}` : 'statistical test, repeated'})`,
       ...formatRows(rows, 4),
     ],
   ]);

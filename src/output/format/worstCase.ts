@@ -48,7 +48,7 @@ export function explainWorstCase(result: WorstCaseResult, { name, highlight }: E
 
 function worstCaseHeadline(result: WorstCaseResult): Headline {
   const { verdict, expected, exactness, horizon, certificate, query, status, isLemma } = result;
-  const point = isLemma ? 'the values below' : iterationText(horizon, result.notation);
+  const point = isLemma ? 'the values below' : iterationText(horizon, result.notation, result.lead);
   const scope = isLemma ? point : `${point} and the values below`;
   if (exactness === 'contradiction')
     return { label: 'CONTRADICTION', remark: 'a run exceeds the computed worst case; please report this bug' };

@@ -9,7 +9,12 @@ import type { Ablation } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
 import { closureOfNames } from '../../model/problems/facts.js';
 import { changeTheorem, perClaimChanges } from '../../model/simulation/applyMutant.js';
-import { drawTestCase, NeverFits, type ScenarioCombination } from '../../model/simulation/generateTestCase.js';
+import {
+  AS_GIVEN,
+  drawTestCase,
+  NeverFits,
+  type ScenarioCombination,
+} from '../../model/simulation/generateTestCase.js';
 import {
   resolveDeclaredCase,
   scenarioLabel,
@@ -254,7 +259,7 @@ function canRun(underTest: TheoremUnderTest, setting: ScenarioCombination): bool
 function longTestCase(underTest: TheoremUnderTest, setting: ScenarioCombination, seed: number): TestCase {
   const [shortest, longest] = underTest.theorem.horizon;
   // A loosened constant would shift the thresholds that a reader explores with the sliders.
-  const exact = { instance: { slack: undefined } };
+  const exact = { instance: AS_GIVEN };
   try {
     return drawTestCase(underTest, setting, seed, 0, [longest, longest], exact);
   } catch (error) {

@@ -35,7 +35,9 @@ export function* attempts(underTest: TheoremUnderTest, claim: number, horizon: n
       const power = (most: number): number => pow(2, random.index(2 * most + 1) - most);
       const units = { value: power(VALUES), length: power(LENGTHS) };
       const found = possible(() => {
-        const testCase = drawTestCase(underTest, combination, seed, draw, [horizon, horizon]);
+        const drawn = drawTestCase(underTest, combination, seed, draw, [horizon, horizon]);
+        // Another claim may need an offset of f. A claim with an SDP does not depend on it.
+        const testCase = { ...drawn, instance: { ...drawn.instance, offset: undefined } };
         return {
           scenario: scenarioLabel(testCase.instance),
           infeasibility: embed(underTest, testCase, claim, draw, units).infeasibility,

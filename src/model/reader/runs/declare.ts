@@ -48,6 +48,7 @@ export function declareRun(spec: RunSpec): Run {
       hasScalarPoints: point !== undefined,
       numbersCoordinates,
       suggestions: MEASURE_HINTS,
+      wholeObjective: spec.isComposite ? `${notation.objective} + ${notation.regularizer ?? 'h'}` : undefined,
       isNoiseless: spec.problem.hasNoise === false,
       isOnline: spec.problem.isOnline,
       timeDerivative: flow && ((node, inner) => derivativeAlong(flow, node, inner)),

@@ -130,7 +130,7 @@ function claimFormulas(
 ): ClaimFormulas {
   const parts = [left, right, ...(when ? [when] : [])];
   expectKnownOptimum(run, parts);
-  const { move, first, atHorizon } = scheduleOf(parts, () => isAnytime(run, limits), limits.leastHorizon);
+  const { move, first, lead, atHorizon } = scheduleOf(parts, () => isAnytime(run, limits), limits.leastHorizon);
   const formula = (expr: Expr): Expr => formulas.formula(move(expr));
   const condition = (sides: readonly Expr[]): Expr | undefined => {
     const own = when && formula(when);
@@ -143,7 +143,7 @@ function claimFormulas(
     ]);
     return all && formulas.formula(all);
   };
-  return { reindex: move, formula, condition };
+  return { reindex: move, lead, formula, condition };
 }
 
 /** Tests whether the run is the same for every horizon. */
