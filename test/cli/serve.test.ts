@@ -1,6 +1,6 @@
 /** Tests the JSON-RPC protocol of `boundlab serve`. test/python tests the server as a process. */
 import { describe, expect, it } from 'vitest';
-import { exchange, request } from './serveClient.js';
+import { exchange, exchangeLines, request } from './serveClient.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 const mine = { assumes: ['convex'], method: 'x+ = x - grad f(x)/L', claim: 'gap <= ?' };
@@ -53,6 +53,19 @@ describe('serve', () => {
     expect(success.result.data).toBe(9);
     const [, failure] = exchange([evaluate, '{"id": "callback-1", "error": {"message": "NameError"}}']);
     expect(failure).toMatchObject({ id: 1, error: { code: -32000, message: 'NameError' } });
+  });
+
+  it('answers the short form of an oracle call with the same gradient, or with an error response', () => {
+    const base64 = (x: number[]): string => Buffer.from(Float64Array.from(x).buffer).toString('base64');
+    const x = [1, 2, 3, 4, 5, 6];
+    const [, long, short, invalid] = exchangeLines([
+      request('compareIterates', { solver: { $callback: 0 }, reference: 'x+ = x - g(x)' }),
+      request('callback', { handle: 0, args: [x] }),
+      `0 ${base64(x)}`,
+      `99 ${base64(x)}`,
+    ]);
+    expect(short).toBe(base64(JSON.parse(long).result));
+    expect(JSON.parse(invalid)).toMatchObject({ id: null, error: { code: -32602 } });
   });
 });
 

@@ -130,6 +130,36 @@ def test_meets_bound_tests_a_function_at_every_iterate():
         bl.assert_meets_bound(in_place, lambda mu: mu, **setting)
 
 
+def test_meets_bound_gives_a_function_its_parameters():
+    def solver(gradient, x, steps, p):
+        return [x := x - p.lambda_ * gradient(x) for _ in range(steps)]
+
+    setting = {"assumes": SMOOTH, "measure": "gap", "quick": True, "steps": 2}
+    with pytest.raises(AttributeError, match='parameters={"lambda": '):
+        bl.assert_meets_bound(solver, lambda lambda_, D, k: D**2 / (2 * lambda_ * k), **setting)
+    setting["parameters"] = {"lambda": "(0, 1/L]"}
+    bl.assert_meets_bound(solver, lambda lambda_, D, k: D**2 / (2 * lambda_ * k), **setting)
+    with pytest.raises(AssertionError, match="Counterexample"):
+        bl.assert_meets_bound(solver, lambda lambda_, D, k: D**2 / (7 * lambda_ * k), lambda_="1/L", **setting)
+
+
+def test_a_theorem_takes_a_keyword_with_an_underscore():
+    rule = {"method": "x+ = x - lambda*grad f(x)", "parameters": {"lambda": "(0, 1/L]"}}
+    mine = bl.theorem(assumes=SMOOTH, **rule, claim="gap <= D^2/(4*lambda*k + 2/L)")
+    assert mine.bound(D=1, L=1, lambda_=1, k=1) == pytest.approx(1 / 6)
+    assert mine.worst_case(1, D=1, L=1, lambda_=1).value == pytest.approx(1 / 6)
+    assert mine.at(lambda_=1).at(lambda_=0.5).values == {"lambda": 0.5}
+    p = mine.problems(count=1, steps=1, lambda_=0.01)[0]
+    mine.assert_bound(p, p.start - p.lambda_ * p.gradient(p.start), k=1, lambda_=0.01)
+
+
+def test_an_optimizer_takes_a_keyword_with_an_underscore():
+    step = bl.optimizer(lambda lambda_: lambda x, gradient: x - lambda_ * gradient, lambda_="1/L")
+    on = bl.Problem.from_scenario("convex/huber")
+    code, rule = bl.run({"code": step, "rule": "gradientDescent"}, on, steps=2).curves
+    assert code.last == pytest.approx(rule.last)
+
+
 def test_a_function_as_a_claim_shows_the_form_that_works(gd):
     for misuse in [gd.with_claim, bl.assert_holds, lambda bound: bl.assert_meets_bound(descent, bound)]:
         with pytest.raises(bl.DefinitionError, match="assert_meets_bound.solver, lambda L, D, k"):

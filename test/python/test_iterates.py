@@ -41,6 +41,30 @@ def test_gives_a_solver_the_proximal_map_and_the_hessian():
     bl.assert_same_iterates(newton, "newton", steps=5)
 
 
+def sgd(gradient, x, steps):
+    return [x := x - 0.1 * gradient(x) for _ in range(steps)]
+
+
+def test_warns_at_the_users_line_of_a_number_without_effect():
+    with pytest.warns(UserWarning, match="tau is not tested") as caught:
+        bl.assert_same_iterates(sgd, "x+ = x - 0.1*min(1, tau/|g(x)|)*g(x)", tau=1e9, steps=5)
+    assert {warning.filename for warning in caught} == {__file__}
+
+
+def test_lengthens_the_run_for_a_late_decay():
+    with pytest.raises(AssertionError, match="First difference at k = 51"):
+        bl.assert_same_iterates(sgd, "x+ = x - eta*0.1^floor(k/50)*g(x)", eta=0.1)
+
+
+def test_writes_a_keyword_with_an_underscore():
+    def decaying(gradient, x, steps, p):
+        return [x := x - 0.1 * (gradient(x) + p.lambda_ * x) for _ in range(steps)]
+
+    bl.assert_same_iterates(decaying, "sgdWithWeightDecay", eta=0.1, lambda_=0.5)
+    bl.assert_same_iterates(decaying, bl.load_method("sgdWithWeightDecay").at(lambda_=0.5), eta=0.1)
+    bl.assert_same_iterates(sgd, "x+ = x - pass*g(x)", pass_=0.1)
+
+
 def test_compares_the_optimizers_of_pytorch():
     optim = pytest.importorskip("torch").optim
     bl.assert_same_iterates(bl.torch_optimizer(optim.Adam), "adam")

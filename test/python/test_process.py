@@ -45,6 +45,18 @@ def test_import_starts_no_engine_and_loads_no_library():
     assert subprocess.check_output([sys.executable, "-c", code], text=True).strip() == "{} set()"
 
 
+def test_engine_leaves_its_input_blocking():
+    """An import of node:process would make it nonblocking. The engine would then poll for every oracle call."""
+    shared, writing = os.pipe()
+    command = [_node.find_node(), _engine._server_script()]
+    with subprocess.Popen(command, stdin=shared, stdout=subprocess.PIPE) as engine, open(writing, "wb", 0) as requests:
+        requests.write(b'{"id": 1, "method": "statement", "params": {"theorem": "gd/pl-linear"}}\n')
+        assert b'"result"' in engine.stdout.readline()
+        is_blocking = os.get_blocking(shared)
+    os.close(shared)
+    assert is_blocking
+
+
 def test_ctrl_c_stops_the_computation_and_the_next_call_works(gd, mine):
     assert mine.worst_case(1).value == pytest.approx(1 / 6)
     pid = engine_pid()

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
+from ._codec import by_symbol
 from ._errors import DefinitionError
 from ._optimizer import Optimizer
 
@@ -23,7 +24,7 @@ class Method:
         A formula may use the counter, the horizon T, the other values, and the constants L, Lmax, mu, G, sigma2, n, d,
         D and Delta of the problem. A list gives one curve for each entry.
         """
-        return Method(self.text, {**self.values, **values})
+        return Method(self.text, {**self.values, **by_symbol(values)})
 
     def _to_json(self) -> dict[str, Any]:
         return {"method": self.text._to_json() if isinstance(self.text, Optimizer) else self.text, "at": self.values}

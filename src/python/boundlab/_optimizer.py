@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Protocol, runtime_checkable
 
 from ._codec import Callback, Vector, to_array
 from ._errors import InstanceError, UnsupportedError
@@ -143,3 +143,35 @@ def torch_optimizer(make: Callable[..., Any], /, **settings: str | float) -> Opt
         return run
 
     return Optimizer(_name(make), settings, start)
+
+
+@runtime_checkable
+class OptaxOptimizer(Protocol):
+    """A gradient transformation of Optax, such as ``optax.adam(0.01)``."""
+
+    def init(self, params: Any) -> Any: ...
+
+    def update(self, updates: Any, state: Any, params: Any = None) -> Any: ...
+
+
+def from_optax(transformation: OptaxOptimizer) -> Optimizer:
+    """Run an optimizer of Optax in float64, without changing the precision of the user's other code."""
+    import jax
+
+    # JAX has moved this function in version 0.8.
+    enable_x64 = jax.enable_x64 if hasattr(jax, "enable_x64") else jax.experimental.enable_x64
+
+    def start(x: NDArray[float64], _initial: dict[str, float]) -> Run:
+        with enable_x64():
+            state = transformation.init(x)
+
+        def run(gradient: NDArray[float64], _current: dict[str, float]) -> Any:
+            nonlocal x, state
+            with enable_x64():
+                change, state = transformation.update(gradient, state, x)
+            x = x + to_array(change)
+            return x
+
+        return run
+
+    return Optimizer("your optimizer", {}, start)

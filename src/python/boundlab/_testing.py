@@ -8,6 +8,7 @@ import inspect
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
+from ._codec import by_symbol
 from ._problem import Problem
 from ._progress import ProgressBar
 from ._theorem import Level, Theorem, as_theorem
@@ -119,7 +120,7 @@ def for_all(
                 return None
 
             def simplify(problem: Problem, limit: int) -> list[Problem]:
-                fixed = {"steps": steps, "set": parameters}
+                fixed = {"steps": steps, "set": by_symbol(parameters)}
                 response = subject._call("testProblems", simplerThan=problem.raw, count=limit, **fixed)
                 return [Problem(raw) for raw in response["data"]]
 
