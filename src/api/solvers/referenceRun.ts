@@ -57,6 +57,11 @@ export function differingCoordinate(
   );
 }
 
+function adviseSet(names: readonly string[]): string {
+  const listed = (sign: string): string => names.map((name) => `${name}${sign}...`).join(', ');
+  return `Write { set: { ${listed(': ')} } }, or ${listed('=')} in Python.`;
+}
+
 export function resolveReference(reference: Subject, set: GivenValues = {}) {
   expectFormulas(set);
   const [curve, ...others] = listCurves([reference]);
@@ -65,7 +70,7 @@ export function resolveReference(reference: Subject, set: GivenValues = {}) {
   if (others.length > 0 || Object.values(set).some(Array.isArray))
     throw new InstanceError({ where: name, problem: 'each parameter needs one value, and not a list' });
   const given = { ...curve.values, ...set };
-  const { theorem, values } = loaded ? { ...loaded, values: given } : bindToProblem(curve.method, given, {});
+  const { theorem, values } = loaded ? { ...loaded, values: given } : bindToProblem(curve.method, given, {}, adviseSet);
   if (!theorem.method || theorem.system)
     throw new InstanceError({
       where: name,
@@ -115,11 +120,19 @@ function bindSymbols(where: string, theorem: Theorem, given: GivenValues, scope:
     const standard = isConditionNumber ? theorem.parse('L/mu') : undefined;
     const definition = rule?.kind === 'formula' ? rule.formula : standard;
     const formula = unused.has(symbol) ? theorem.parse(String(unused.get(symbol))) : definition;
+    // The tests give a free sequence eta_k parameters such as eta.scale.
+    const [sequence, part] = name.split('.');
+    if (!formula && part)
+      throw new InstanceError({
+        where,
+        problem: `${sequence}_k has no formula`,
+        advice: `Give an update rule with a line such as '${sequence}_k = 0.1/(k + 1)'.`,
+      });
     if (!formula)
       throw new InstanceError({
         where,
         problem: `${name} has no value`,
-        advice: `Set it, as in { set: { ${name}: ... } }, or ${name}=... in Python. The value 1 would hide a missing factor.`,
+        advice: `${adviseSet([name])} The value 1 would hide a missing factor.`,
       });
     if (freeSymbols(formula).includes('k'))
       throw new InstanceError({
