@@ -25,7 +25,6 @@ export default {
     convex: {
       theorem: 'second-order/cubic-regularization-convex',
       order: '1/k²',
-      partial: true,
       improvesOn: 'GD',
       variant: 'Lipschitz Hessian',
       rate: {
@@ -38,7 +37,6 @@ export default {
       theorem: 'second-order/cubic-regularization-pl',
       claim: 'linear',
       order: 'linear, Δ^(1/4) steps',
-      partial: true,
       note: 'superlinear once the gap is small',
       variant: 'Lipschitz Hessian',
       rate: {
@@ -55,7 +53,6 @@ export default {
       theorem: 'second-order/cubic-regularization-nonconvex',
       claim: 'published',
       order: '1/k^(4/3)',
-      partial: true,
       improvesOn: 'GD',
       variant: 'Lipschitz Hessian',
       rate: {

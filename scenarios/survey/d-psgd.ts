@@ -80,7 +80,6 @@ export default {
       theorem: 'stability/decentralized-sgd-per-node',
       claim: 'gap',
       order: 'ηT/(nm)',
-      baseline: 'SGD',
       variant: 'convex losses',
       note: 'convex losses, n nodes of m examples',
       rate: againstExamples('m', ring, { eta: '0.2/L', r: 1 }),

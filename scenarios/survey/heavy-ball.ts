@@ -27,8 +27,7 @@ export default {
     'strongly-convex': {
       theorem: 'momentum/heavy-ball-strongly-convex',
       order: '(1 − ημ)^k',
-      baseline: 'GD',
-      partial: true,
+      restriction: 'no noise',
       variant: 'no noise',
       note: 'not with Polyak’s parameters, with which the method can cycle',
       rate: { on: on(halfParabolas({ d: 8, kappa: 50 }), { h: 0.5 }), ...upTo(300), yLabel: 'optimality gap' },
@@ -36,8 +35,6 @@ export default {
     convex: {
       theorem: 'momentum/unified-convex',
       order: '1/√T',
-      baseline: 'SGD',
-      partial: true,
       variant: 'Lipschitz losses',
       note: 'also for Nesterov’s momentum; the bound is smallest without momentum',
       rate: {
@@ -49,7 +46,6 @@ export default {
     pl: {
       theorem: 'momentum/stochastic-pl',
       order: '(1 − αμ)^k + floor',
-      baseline: 'SGD',
       rate: {
         on: on(pl, faintNoise, { beta: 0.9, alpha: 0.049 }),
         ...upTo(1700),
@@ -59,8 +55,6 @@ export default {
     'non-convex': {
       theorem: 'momentum/unified-nonconvex',
       order: '1/√T',
-      partial: true,
-      baseline: 'SGD',
       note: 'also for Nesterov’s momentum',
       variant: 'bounded gradients',
       rate: {
@@ -73,7 +67,7 @@ export default {
       theorem: 'stability/sgd-momentum-projected',
       claim: 'gap',
       order: '1/n',
-      partial: true,
+      restriction: 'strongly convex',
       variant: 'strongly convex',
       note: 'strongly convex losses, momentum below 1/6; tested with weight decay on a ball',
       rate: againstExamples('n', { mu: '0.02*K', R: 10, eta: '0.2/K', beta: 0.001 }),
@@ -83,7 +77,7 @@ export default {
       order: '√κ steps',
       after: 'polyak1964',
       improvesOn: 'GD',
-      partial: true,
+      restriction: 'quadratics',
       variant: 'quadratics, no noise',
       rate: againstKappa(1e-10, (kappa) => spectralQuadratic({ d: 8, spread: kappa, start: 1 })),
     },
@@ -94,7 +88,7 @@ export default {
       theorem: 'momentum/heavy-ball-quadratic',
       order: 'k((√κ − 1)/(√κ + 1))^k',
       after: 'polyak1964',
-      partial: true,
+      restriction: 'quadratics',
       variant: 'quadratics, no noise',
       rate: { on: on(spectralQuadratic({ d: 8, spread: 100, start: 1 })), ...upTo(120), yLabel: 'distance' },
     },
@@ -104,7 +98,7 @@ export default {
       claim: 'cycle',
       order: 'can fail',
       after: 'lessard2016',
-      partial: true,
+      restriction: 'Polyak’s β',
       variant: 'Polyak’s parameters',
     },
     {
@@ -112,7 +106,6 @@ export default {
       theorem: 'momentum/liu-gao-yin-nonconvex',
       after: 'liu2020momentum',
       order: '1/√T',
-      baseline: 'SGD',
       rate: {
         on: ({ T }) => on(nonConvex, scaledNoise(4), { beta: 0.9, h: 32 / Math.sqrt(T) }),
         ...againstT(1024, 262_144),
@@ -125,7 +118,7 @@ export default {
       theorem: 'stability/sgd-momentum',
       claim: 'gap',
       order: '1/(μn)',
-      partial: true,
+      restriction: 'strongly convex',
       variant: 'weight decay',
       note: 'convex losses with the weight decay μ; a large momentum needs a very short step',
       rate: againstExamples('n', { mu: '0.5*L', eta: '0.02/L', beta: 0.5 }),

@@ -81,7 +81,6 @@ export default {
       theorem: 'stability/local-sgd-convex',
       claim: 'gap',
       order: 'ηT/(nm)',
-      baseline: 'SGD',
       variant: 'convex losses',
       note: 'convex losses, n nodes of m examples',
       rate: againstExamples('m', { n: 4, eta: '0.2/L', H: 10 }),

@@ -31,14 +31,14 @@ export default {
       order: 'linear',
       withoutCurve: 'epochs too long to run',
       variant: 'SVRG gradients',
-      partial: true,
+      restriction: 'variant',
       note: 'pairs from gradient differences; the required epochs are so long that only d = 1 is tested',
     },
     'non-convex': {
       theorem: 'second-order/lbfgs-multi-batch-nonconvex',
       claim: 'rate',
       order: '1/√T',
-      partial: true,
+      restriction: 'variant',
       note: 'tested on one family of matrices with bounded eigenvalues, not on those of L-BFGS',
       variant: 'simplified matrices',
       rate: {

@@ -54,8 +54,13 @@ const speedup = power('nT', 'steps of all workers', -0.46, -0.5);
 const workers = power('M', 'workers', -1.02, -0.95);
 
 const PASSED = [
-  cell('barzilai-borwein', 'strongly-convex', linear(0.375, 0.9)),
-  cell('barzilai-borwein', 'convex', counterexample),
+  cell('barzilai-borwein', 'strongly-convex', counterexample),
+  cell('local-sgd', 'pl', linear(0.375, 0.9)),
+  cell('adam', 'non-convex', {
+    ...sublinear,
+    loose: 'the bound ends at 13 times the initial error',
+    vacuousInRun: true,
+  }),
   cell(
     'adam',
     'strongly-convex',
@@ -66,7 +71,10 @@ const PASSED = [
   claim('adam/other', { method: 'amsgrad', setting: 'pl', rate: sublinear }),
   cell('local-sgd', 'convex', speedup, { proved: true }),
   cell('local-sgd', 'non-convex', speedup),
-  cell('local-sgd', 'generalization', power('m', 'examples per worker', -1.04, -1)),
+  cell('local-sgd', 'generalization', power('m', 'examples per worker', -1.04, -1), {
+    proved: true,
+    statement: 'E[genGap] <= 1/m',
+  }),
   cell('local-sgd', 'scaling', workers),
   claim('flatness/rescaling', { topic: 'flatness' }),
   finding('amsgrad', 'The running maximum repairs Adam with a short memory', {
@@ -132,13 +140,19 @@ it('prints the whole survey on one screen, of which the README shows a part', ()
   const lines = print(rows, stored as SurveyLine[]).text.split('\n');
   expect(lines.length).toBeLessThanOrEqual(45);
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
-  const [, excerpt] = /```text\n( +noise str\.conv.*?)\n```/s.exec(read('README.md'))!;
+  const [, excerpt] = /```text\n( +strongly convex .*?)\n```/s.exec(read('README.md'))!;
   expect(lines).toEqual(expect.arrayContaining(excerpt.split('\n').filter((line) => line !== '...')));
 });
 
 it('marks a cell as failed in the overview if only its property test fails', () => {
   const { text } = print(selectRows([]), [cell('sgd', 'pl', sublinear, { verdict: 'violated' })]);
-  expect(text).toMatch(/^SGD +yes … linear† +… 1\/√T\* +✗ linear† /m);
+  expect(text).toMatch(/^SGD +… linear† +… 1\/√T +✗ linear† /m);
+});
+
+it('reports a failure on scaling below the overview, which lacks that column', () => {
+  const { text, status } = print(selectRows([]), [cell('sgd', 'scaling', workers, { verdict: 'violated' })]);
+  expect(text).toMatch(/^FAIL {2}SGD, scaling$/m);
+  expect(status).toBe(1);
 });
 
 it('prints a row of the overview when its tasks have ended, and says what a quick run omits', () => {
@@ -148,7 +162,7 @@ it('prints a row of the overview when its tasks have ended, and says what a quic
     const report = new SurveyReport(selectRows([]), false, true);
     report.add({ id: 'rates/gd', entries: [cell('gd', 'convex', sublinear)] } as unknown as SurveyResult);
     report.printRows(new Set(['rates/sgd']));
-    expect(text).toMatch(/^ +noise str\.conv.*\nGD .*✓ 1\/k.*\n$/);
+    expect(text).toMatch(/^ +strongly convex .*\nGD .*✓ 1\/k.*\n$/);
     report.finish(0);
   });
   expect(text).toMatch(/^Omitted +comparisons of methods and searches/m);

@@ -1,18 +1,20 @@
 /**
- * Tests that row, column and order are a true statement as printed.
+ * Tests that row, column, order and the word after it are a true statement as printed.
  *
- * An unmarked cell is about the method of its row, on the whole class of its column, and with the noise of its row.
- * The mark of any other cell is derived here from its theorem.
+ * A cell without a word is about the method of its row, on the class of its column, and with the noise of its row. The
+ * word of any other cell is derived here from the method, the assumptions and the conditions of its theorem.
  */
 
 import { describe, expect, it } from 'vitest';
 import { findClaim } from '../../src/api/experiments/declaredExperiments.js';
 import { type GridCell, isMethodRow, listCells, listPositions, surveyRows } from '../../src/api/survey/rows.js';
-import { freeSymbols } from '../../src/language/ir/formula.js';
+import { evaluate, freeSymbols } from '../../src/language/ir/formula.js';
 import { wolfeBfgs } from '../../src/methods.js';
-import type { MethodPosition, SurveySetting } from '../../src/model/definitions/surveyPosition.js';
+import type { MethodPosition, Restriction, SurveySetting } from '../../src/model/definitions/surveyPosition.js';
+import type { Theorem } from '../../src/model/definitions/theorem.js';
 import type { MethodRow } from '../../src/model/reader/surveyRow.js';
-import { formatOverview } from '../../src/output/format/surveyRowText.js';
+import { claimStatement } from '../../src/model/simulation/describe.js';
+import { formatOverview, formatRowDetails } from '../../src/output/format/surveyRowText.js';
 import { library } from '../support/library.js';
 import { itInSuite, selectedRows } from '../support/selection.js';
 
@@ -23,8 +25,15 @@ const STANDING = [
   ...['doubly-stochastic', 'mixing', 'expected-mixing', 'dissimilarity'],
 ];
 
+/** Bounded gradients, a projection and a Lipschitz Hessian get no word in the overview, but `variant` names them. */
+const TEXTBOOK = [
+  ...['lipschitz', 'bounded-second-moment', 'surely-bounded-gradient', 'coordinate-lipschitz-losses'],
+  ...['constrained', 'bounded-set', 'box', 'online-losses'],
+  ...['twice-differentiable', 'hessian-lipschitz', 'regularizable', 'sublevel-radius'],
+];
+
 const CLASSES: Readonly<Record<SurveySetting, readonly string[]>> = {
-  'strongly-convex': ['strongly-convex', 'convex', 'pl'],
+  'strongly-convex': ['strongly-convex', 'strongly-convex-losses', 'convex', 'pl'],
   convex: ['convex'],
   pl: ['pl'],
   'non-convex': [],
@@ -32,57 +41,140 @@ const CLASSES: Readonly<Record<SurveySetting, readonly string[]>> = {
   scaling: ['strongly-convex', 'convex', 'pl'],
 };
 
-/** A left side with any other symbol is about bounded losses, or about a weaker kind of stability. */
-const GAPS = ['genGap', 'stability', 'argStability'];
+/** The words for assumptions that a column lacks. Any other such assumption needs a new word. */
+const OF_ASSUMPTION: Readonly<Record<string, Restriction>> = {
+  quadratic: 'quadratics',
+  isotropic: 'quadratics',
+  'nondegenerate-minimizer': 'locally',
+  'same-noise': 'variant',
+};
 
-type Place = Pick<GridCell, 'method' | 'setting' | 'theorem' | 'claim'>;
+/** A theorem with its own problem has no assumption from which to read its class. It is about one model, or is here. */
+const OF_OWN_PROBLEM: Readonly<Record<string, Restriction>> = {
+  'gd/barzilai-borwein-quadratic': 'quadratics',
+  'second-order/bfgs-superlinear-rodomanov-nesterov': 'quadratics',
+  'second-order/lbfgs-equals-cg': 'quadratics',
+  'second-order/natural-gradient-quadratic': 'quadratics',
+  'generalization/pac-bayes-sam': 'any method',
+  'stability/lpf-sgd': 'non-convex',
+};
 
-function readClaim({ theorem: id, claim: name }: Place) {
+/** The parameters with which the method of a theorem is that of a row, whose `methods` lack it. */
+const SPECIAL_CASES: Readonly<Record<string, (theorem: Theorem) => boolean>> = {
+  'sgd-decaying': ({ method }) => method?.title === 'Projected stochastic gradient descent',
+  rmsprop: (theorem) => theorem.method?.title === 'Adam, online' && fixedValue(theorem, 'beta1') === 0,
+};
+
+/** The value of a parameter that the theorem fixes. */
+function fixedValue({ parameters }: Theorem, name: string, scope = {}): number | undefined {
+  const rule = parameters[name];
+  return rule?.kind === 'formula' ? evaluate(rule.formula, scope) : undefined;
+}
+
+type Place = Pick<GridCell, 'method' | 'setting' | 'theorem' | 'claim'> & { readonly order?: string };
+
+function readClaim({ theorem: id, claim: name, setting }: Place) {
   const theorem = library.theorems[id];
   const claim = findClaim(id, name);
   const assumed = [...theorem.assumptions, ...claim.assumes].map(({ property }) => property);
+  const further = assumed.filter((property) => ![...STANDING, ...CLASSES[setting]].includes(property));
   const isExact = claim.quantifier.kind === 'every-run';
   const isAnyNoise = assumed.includes('unbiased') || assumed.includes('online-losses');
-  return { method: theorem.method, claim, assumed, noise: isAnyNoise ? 'yes' : isExact ? 'no' : 'sum' };
+  return { theorem, claim, assumed, further, noise: isAnyNoise ? 'yes' : isExact ? 'no' : 'sum' };
 }
 
-/** Lists how a claim says less than its row and its column. */
-function listRestrictions(place: Place): string[] {
-  const row = surveyRows[place.method] as MethodRow;
-  const { method, claim, assumed, noise } = readClaim(place);
+function isOwnMethod(place: Place): boolean {
+  const { theorem, assumed } = readClaim(place);
   // Only a step that reveals non-convexity triggers the restart of this method.
-  const restarts = method === wolfeBfgs && !assumed.includes('convex') && !assumed.includes('strongly-convex');
-  const isOwn = row.methods.some(({ title }) => title === method?.title) && !restarts;
-  const ofMethod = isOwn ? [] : [method?.title ?? 'its own problem and iterates'];
-  // A counterexample in a smaller class is one for the column.
-  if (claim.is === '>=') return ofMethod;
-  const ofClass = assumed.filter((property) => ![...STANDING, ...CLASSES[place.setting]].includes(property));
-  if (place.setting === 'generalization')
-    return [...ofMethod, ...ofClass, ...freeSymbols(claim.left).filter((symbol) => !GAPS.includes(symbol))];
-  return [...ofMethod, ...ofClass, ...(noise === row.noise ? [] : [`noise: ${noise}`])];
+  if (theorem.method === wolfeBfgs) return assumed.includes('convex') || assumed.includes('strongly-convex');
+  const { methods } = surveyRows[place.method] as MethodRow;
+  return methods.some(({ title }) => title === theorem.method?.title) || !!SPECIAL_CASES[place.method]?.(theorem);
+}
+
+/** A counterexample in a smaller class is one for the column, so only its parameters restrict it. */
+function wordOfFailure(place: Place): Restriction | undefined {
+  const { theorem, claim } = readClaim(place);
+  const isFixed = (fixedValue(theorem, 'beta2', { C: 3 }) ?? 1) <= 0.2;
+  if (isFixed || claimStatement(claim).includes('beta2 <= ')) return 'small β₂';
+  // Polyak's momentum is the square of the contraction factor q.
+  return fixedValue(theorem, 'beta', { q: 0.5 }) === 0.25 ? 'Polyak’s β' : undefined;
+}
+
+function wordOfGeneralization(place: Place): Restriction | undefined {
+  const { theorem, claim, assumed } = readClaim(place);
+  const left = freeSymbols(claim.left);
+  if (left.includes('onAverageStability')) return 'distance';
+  // A weight decay mu makes the losses strongly convex.
+  if ('mu' in theorem.parameters) return 'strongly convex';
+  // B is the range of the losses. Without smoothness, the proof only counts the draws of the replaced example.
+  if (left.includes('B')) return assumed.includes('smooth') ? 'non-convex' : 'any method';
+  return isOwnMethod(place) ? undefined : 'variant';
+}
+
+/** Derives the first way in which a claim says something else than its row and its column. */
+function deriveWord(place: Place): string | undefined {
+  const { theorem, further, noise } = readClaim(place);
+  if (place.order === 'can fail') return isOwnMethod(place) ? wordOfFailure(place) : 'variant';
+  const ofClass = further.filter((property) => !TEXTBOOK.includes(property));
+  const known = ofClass.map((property) => OF_ASSUMPTION[property]).find(Boolean);
+  if (known) return known;
+  if (!theorem.method) return OF_OWN_PROBLEM[place.theorem] ?? 'one model';
+  if (place.setting === 'generalization') return ofClass[0] ?? wordOfGeneralization(place);
+  if (!isOwnMethod(place)) return 'variant';
+  if (theorem.problem) return 'one model';
+  const { gamma } = theorem.parameters;
+  const isLargeScope = gamma?.kind === 'range' && String(freeSymbols(gamma.low)) === 'L';
+  if (isLargeScope && evaluate(gamma.low, { L: 1 }) === 3) return 'γ ≥ 3L';
+  const hasOtherNoise = noise !== (surveyRows[place.method] as MethodRow).noise;
+  return ofClass[0] ?? (hasOtherNoise ? (noise === 'no' ? 'no noise' : 'variant') : undefined);
 }
 
 describe.each(selectedRows.filter(isMethodRow))('the row %s', (row) => {
   const cells = listCells([row]);
+  const claims = (listPositions([row]) as MethodPosition[]).map((claim) => ({ ...claim, theorem: claim.id }));
 
-  it('prints a mark in exactly the cells that are about a variant or a smaller class', () => {
-    const printed = formatOverview([row], []).split('\n')[1].split('…').slice(1);
-    for (const [i, cell] of cells.entries()) {
-      const restrictions = listRestrictions(cell);
-      const advice = restrictions.length > 0 ? `Set \`partial: true\` for ${restrictions}.` : 'Remove `partial`.';
-      expect.soft(printed[i].includes('*'), `${cell.setting}: ${advice}`).toBe(restrictions.length > 0);
+  it('gives each claim the word that follows from its theorem', () => {
+    for (const claim of claims) {
+      const word = deriveWord(claim);
+      const advice = word ? `Set \`restriction: '${word}'\`.` : 'Remove `restriction`.';
+      expect.soft(claim.restriction, `${claim.setting}, ${claim.id}: ${advice}`).toBe(word);
     }
   });
 
-  it('names the restriction of each marked cell', () => {
-    const unnamed = cells.filter(({ partial, variant }) => partial && !variant).map(({ setting }) => setting);
+  it('prints the word of each cell, in the overview and in its details', () => {
+    const [name, ...printed] = formatOverview([row], []).split('\n')[1].split('…');
+    const details = formatRowDetails(row, [], 120).split('\n');
+    for (const [i, { setting, restriction }] of cells.entries()) {
+      if (!restriction) continue;
+      expect(details.find((line) => line.startsWith(`  ${setting} `))).toContain(`(${restriction})`);
+      // An abbreviation keeps the first three letters.
+      const place = name.includes(' variant') ? name : printed[i];
+      if (setting !== 'scaling') expect(place, setting).toContain(restriction.slice(0, 3));
+    }
+  });
+
+  it('names the variant or the further hypothesis of each cell', () => {
+    const isRestricted = (cell: GridCell) => cell.restriction || readClaim(cell).further.length > 0;
+    const unnamed = cells.filter((cell) => isRestricted(cell) && !cell.variant).map(({ setting }) => setting);
     expect(unnamed, `${unnamed}: Add a \`variant\`.`).toEqual([]);
   });
 
-  it('marks each further claim about a variant or a smaller class', () => {
-    for (const { id, partial, principal, ...place } of listPositions([row]) as MethodPosition[])
-      if (!partial && !principal)
-        expect.soft(listRestrictions({ ...place, theorem: id }), `${id}: Set \`partial: true\`.`).toEqual([]);
+  it('leads with a counterexample to its own method', () => {
+    const hidden = claims
+      .filter(
+        ({ order, setting }) => order === 'can fail' && cells.find((cell) => cell.setting === setting)!.order !== order,
+      )
+      .map(({ id }) => id);
+    // With other parameters, the same method has a rate on the whole class. The legend and the cell name the cycle.
+    const expected = row === 'heavy-ball' ? ['momentum/heavy-ball-counterexample'] : [];
+    expect(hidden, 'Move the counterexample to `cells`, and the rate to `otherTheorems`.').toEqual(expected);
+  });
+
+  it('lists each counterexample of the survey that is about its method', () => {
+    const failures = listCells().filter(({ order }) => order === 'can fail');
+    for (const { theorem, claim, setting } of failures)
+      if (isOwnMethod({ method: row, setting, theorem, claim }))
+        expect(cells.find((cell) => cell.setting === setting)?.theorem, `${setting}: Add ${theorem}.`).toBe(theorem);
   });
 
   it('has a cell with the noise that it declares', () => {
@@ -91,16 +183,20 @@ describe.each(selectedRows.filter(isMethodRow))('the row %s', (row) => {
   });
 });
 
-// `check` refutes each of these three when it is read without a mark.
+// Each of these would be false without its word.
 itInSuite.each([
-  ['barzilai-borwein', 'strongly-convex', 'gd/barzilai-borwein-quadratic', 'its own problem and iterates'],
-  [
-    'heavy-ball',
-    'strongly-convex',
-    'momentum/nesterov-strongly-convex',
-    'Nesterov accelerated gradient, momentum given',
-  ],
-  ['newton', 'convex', 'second-order/cubic-regularization-convex', "Newton's method, cubic regularization"],
-] as const)('finds that %s, %s needs a mark for %s', (method, setting, theorem, restriction) => {
-  expect(listRestrictions({ method, setting, theorem })).toContain(restriction);
+  ['barzilai-borwein', 'strongly-convex', 'gd/barzilai-borwein-quadratic', 'quadratics'],
+  ['heavy-ball', 'strongly-convex', 'momentum/nesterov-strongly-convex', 'variant'],
+  ['newton', 'convex', 'second-order/cubic-regularization-convex', 'variant'],
+  ['sgd', 'pl', 'gd/pl-linear', 'variant'],
+  ['gd', 'non-convex', 'gd/pl-linear', 'pl'],
+] as const)('finds that %s, %s needs a word for %s', (method, setting, theorem, word) => {
+  expect(deriveWord({ method, setting, theorem })).toBe(word);
+});
+
+itInSuite('names in the legend the rows whose gradients are exact', () => {
+  const exact = selectedRows.filter((row) => (surveyRows[row] as MethodRow).noise === 'no');
+  expect(String(exact), 'Update the legend in surveyRowText.ts.').toBe(
+    'gd,momentum,conjugate-gradient,barzilai-borwein,newton,cubic-newton,bfgs,l-bfgs,natural-gradient',
+  );
 });

@@ -10,7 +10,7 @@ import { evaluate as calculate } from 'mathjs';
 import { describe, expect, it } from 'vitest';
 import { findCell } from '../../src/api/experiments/cells.js';
 import { cellExperiment } from '../../src/api/experiments/declaredExperiments.js';
-import { cellPosition, type GridCell, listCells, surveyKey } from '../../src/api/survey/rows.js';
+import { cellPosition, type GridCell, surveyKey } from '../../src/api/survey/rows.js';
 import { unicodeSymbol } from '../../src/common/greek.js';
 import { readBoundSlope } from '../../src/engines/reproduce/boundDecay.js';
 import { measureDecay } from '../../src/engines/reproduce/decay.js';
@@ -20,6 +20,7 @@ import { evaluate, freeSymbols } from '../../src/language/ir/formula.js';
 import { buildSetup, measuredSymbols, scopeOf } from '../../src/model/simulation/prepareTestCase.js';
 import { floatField } from '../../src/numerics/spaces/float64.js';
 import { storedResults } from '../../src/web/data/storedSurvey.js';
+import { listLeadingRates } from '../support/leadingRates.js';
 import { itInSuite, selectedRows } from '../support/selection.js';
 
 type Values = Readonly<Record<string, number>>;
@@ -36,6 +37,7 @@ function evaluateOrder(order: string, values: Values, other = 1): number {
   );
   const formula = order
     .replace(/^free of .$/, '1')
+    .replace(/^.*, here /, '')
     .replace(/(.*), average regret$/, 'k($1)')
     .replace(/^(floor|linear,|quadratic,) | steps$| \+ floor$|, q < 1$/g, '')
     .replace('nT', 'nT' in values ? `(${values.nT})` : 'nT')
@@ -121,7 +123,7 @@ function findDeviation(cell: GridCell, order: string): string | undefined {
   return Math.abs(exponent) < 0.1 ? undefined : `bound/order has the exponent ${exponent}`;
 }
 
-const cells = listCells(selectedRows).filter(({ rate, order }) => rate && order !== 'can fail');
+const cells = listLeadingRates(selectedRows);
 
 describe.each(cells)('the order $order of $method, $setting', (cell) => {
   it('is that of the bound', () => {

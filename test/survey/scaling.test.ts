@@ -15,7 +15,7 @@ testResults('scaling', [
   ['Nesterov', '√κ steps', 'momentum/nesterov-strongly-convex'],
   ['SVRG, SAGA', 'n + κ steps', 'variance-reduction/saga-strongly-convex'],
   ['Conjugate gradient', '√κ steps', 'momentum/conjugate-gradient-energy-norm'],
-  ['AdaGrad', 'log d/√k, average regret', 'adaptive/adagrad-diagonal-regret'],
+  ['AdaGrad', 'd/√k, here log d/√k', 'adaptive/adagrad-diagonal-regret'],
   ['RMSProp', 'floor η²', 'adaptive/rmsprop-pl'],
   ['Newton', 'free of L', 'second-order/newton-local-quadratic'],
   ['BFGS', 'd log κ steps', 'second-order/bfgs-wolfe-quadratic'],

@@ -29,11 +29,10 @@ it('sorts the cells by their distance, and leaves out those that did not pass', 
 });
 
 it('counts a gain only if it is proved', () => {
-  const { provedGains, withoutGain, failing } = conclusionsOf([
+  const { provedGains, failing } = conclusionsOf([
     row('proved', {}, { improvesOn: 'GD' }),
     row('tested', {}, { improvesOn: 'GD', evidence: 'tested' }),
-    row('same', {}, { baseline: 'GD’s bound' }),
     row('cycles', { boundLabel: 'lower bound' }),
   ]);
-  expect([names(provedGains), withoutGain, names(failing)]).toEqual([['proved'], 1, ['cycles']]);
+  expect([names(provedGains), names(failing)]).toEqual([['proved'], ['cycles']]);
 });

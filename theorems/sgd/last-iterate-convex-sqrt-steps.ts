@@ -14,7 +14,7 @@ export default theorem({
   claim: 'E[gap] <= diam*G*(c + 1/c)*(2 + log(k + 1))/sqrt(k + 1) when k >= 1',
 
   source: 'shamir2013, Theorem 2',
-  provenance: { published: 'shamir2013, Theorem 2' },
+  provenance: { published: 'shamir2013, Theorem 2', versionRead: 'ICML 2013' },
 
   proofIdea:
     'Use the usual bound with an earlier iterate instead of the minimizer. It shows that the mean of the last $j$ ' +

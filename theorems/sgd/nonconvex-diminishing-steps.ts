@@ -21,8 +21,8 @@ export default theorem({
   },
   claim: 'E[(sum_{j<k} eta_j*|∇f(x_j)|^2)/S1] <= (2*Delta + L*sigma2*S2)/S1 when k >= 1',
 
-  source: 'bottou2018, Theorem 4.10',
-  provenance: { published: 'bottou2018, Theorem 4.10' },
+  source: 'bottou2018, proof of Theorem 4.10',
+  provenance: { published: 'bottou2018, proof of Theorem 4.10', versionRead: 'the preprint' },
 
   proofIdea:
     'By the descent lemma, step $j$ decreases $f$ in expectation by at least ' +

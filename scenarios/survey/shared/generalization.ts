@@ -6,7 +6,7 @@ export const withinOneEpoch = (theorem: string): SurveyCell => ({
   theorem,
   claim: 'uniform',
   order: 'T/n',
-  partial: true,
+  restriction: 'any method',
   variant: 'bounded losses',
   note:
     'it says something only within one epoch; every method that samples its examples has this bound, and a curve ' +
@@ -19,7 +19,7 @@ export const overfitting = {
   theorem: 'adaptive/overfitting',
   claim: 'adaptive',
   order: '1',
-  partial: true,
+  restriction: 'one model',
   note: 'a lower bound: on one problem, every new negative example is misclassified',
 } as const;
 

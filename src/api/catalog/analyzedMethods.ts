@@ -6,11 +6,13 @@ import type { SurveyPosition } from '../../model/definitions/surveyPosition.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
 import { surveyRows } from '../survey/rows.js';
 
+const LOWER_BOUND = /^can fail$|≳/;
+
 /** Returns the methods for which the survey's table shows this theorem as a convergence result. */
 export const surveyMethods = (positions: readonly SurveyPosition[]): string[] =>
   positions.flatMap((position) => {
-    if (!('method' in position) || position.setting === 'generalization' || position.order === 'can fail') return [];
-    const isShown = !position.implied && (position.principal || !position.partial);
+    if (!('method' in position) || position.setting === 'generalization' || LOWER_BOUND.test(position.order)) return [];
+    const isShown = !position.implied && (position.principal || !position.restriction);
     return isShown ? surveyRows[position.method].name.split(', ') : [];
   });
 

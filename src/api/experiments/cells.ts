@@ -23,7 +23,9 @@ export function findCell(name: string): GridCell {
   const [written, ...column] = name.split(':');
   const row = findRow(written) ?? written;
   const key = [row, ...column].join(':').toLowerCase().replaceAll(' ', '-');
-  const cell = listRates().find((other) => nameCell(other).toLowerCase() === key);
+  // The name with the claim stays valid when a further rate comes to lead its cell.
+  const named = (spell: (cell: GridCell) => string) => listRates().find((other) => spell(other).toLowerCase() === key);
+  const cell = named(nameCell) ?? named((other) => nameCell({ ...other, principal: undefined }));
   if (cell) return cell;
   const rows = selectRows([]).filter(isMethodRow);
   const advice = rows.includes(row)

@@ -12,6 +12,26 @@ export const SETTINGS = {
 
 export type SurveySetting = keyof typeof SETTINGS;
 
+/**
+ * The words that can follow an order, with their meanings. `test/survey/marks.slow.ts` derives them from the theorems.
+ */
+export const RESTRICTIONS = {
+  variant: 'the bound is for a modified method',
+  quadratics: 'it is only for quadratic losses',
+  'one model': 'it is only for one model or family of losses',
+  locally: 'it holds only near a minimizer',
+  'no noise': 'it needs exact gradients, although the method is stochastic',
+  'γ ≥ 3L': 'it needs a larger scope than Entropy-SGD has in practice',
+  'small β₂': 'the counterexample needs a short memory of the squared gradients',
+  'Polyak’s β': 'the counterexample has the step size and the momentum that are best on quadratics',
+  'strongly convex': 'the bound on generalization needs strongly convex losses',
+  'non-convex': 'it also covers non-convex losses, with decaying step sizes',
+  'any method': 'it is true of any method',
+  distance: 'it is on the distance of two runs, and not on a loss',
+} as const;
+
+export type Restriction = keyof typeof RESTRICTIONS;
+
 /** What a row says about a claim of the handbook. */
 export interface RowClaim {
   /** The name of the claim. Default: the first published claim, or else the first claim. */
@@ -36,14 +56,12 @@ export interface CellClaim extends RowClaim {
   readonly law?: 'logarithm' | 'none';
   /** In a few words, why a cell has a theorem but no curve, such as 'as for SGD'. The note explains it. */
   readonly withoutCurve?: string;
-  /** The variant of the method or the main restriction, in at most 20 characters, such as 'quadratics'. */
+  /** The form of the method or a further hypothesis, in at most 20 characters, such as 'bounded gradients'. */
   readonly variant?: string;
-  /** For a bound that only inherits the order of a simpler method: the name of that row, such as 'SGD'. */
-  readonly baseline?: string;
   /** For a bound of a better order than that of a simpler method: that method, such as 'GD' or 'one worker'. */
   readonly improvesOn?: string;
-  /** Marks a variant of the method, or other assumptions than those of the row and the column. It prints as *. */
-  readonly partial?: true;
+  /** The word after the order, without which row, column and order would mislead. */
+  readonly restriction?: Restriction;
   /** Set in a strongly convex cell that repeats the claim for the PL inequality, which strong convexity implies. */
   readonly implied?: true;
 }

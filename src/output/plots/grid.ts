@@ -1,6 +1,6 @@
 /** Draws rows of the survey's grid as one image for the README. */
 
-import { type Absence, COLUMNS, drawCell, type GridRow, type GridTheorem, NOISES } from './cell.js';
+import { type Absence, COLUMNS, drawCell, type GridRow, type GridTheorem } from './cell.js';
 import { BOUND_STYLE, CELL_PLOT, CURVE_STYLE } from './cellPlot.js';
 import { element, text } from './svgText.js';
 
@@ -66,9 +66,9 @@ export function gridSvg(rows: readonly GridRow[], remark: string): string {
     const drawing = element('path', { d: sketch, fill: 'none', stroke: 'var(--ink)', 'stroke-width': 1.3 });
     return at(names + column * i, 10, drawing + text(name, 52, 12, 15.5, serif) + text(gloss, 52, 27, 11, muted));
   });
-  const lines = rows.map(({ name, noise, cells, absences }, i) => {
+  const lines = rows.map(({ name, cells, absences }, i) => {
     const content = cells.map((cell, j) => at(names + column * j, 5, cellSvg(cell, absences[j]))).join('');
-    const heading = text(name, 0, 78, 15.5, serif) + text(noise ? NOISES[noise] : '', 0, 94, 11, muted);
+    const heading = text(name, 0, 78, 15.5, serif);
     return at(0, head + row * i, rule(0, i === 0 ? 'var(--ink)' : 'var(--line)') + heading + content);
   });
   const line = (style: object): string => element('path', { d: 'M0 0H24', ...style });

@@ -50,6 +50,14 @@ describe('a loose bound', () => {
     expect(looseness('gd/convex-last-iterate-exact', manyScales, 100)).toBeUndefined();
   });
 
+  it('is vacuous in this run only if it ends above the initial error', () => {
+    const slopes = on(logSpacedSlopes({ d: 4, spread: 100 }), { eta: 'Dinf/sqrt(2)' });
+    const runOf = (steps: number) => runExperiment(experimentOn('adaptive/adagrad-diagonal-regret', slopes, steps), {});
+    expect(runOf(100).vacuousInRun).toBe(true);
+    expect(runOf(200).loose).toBeDefined();
+    expect(runOf(200).vacuousInRun).toBeUndefined();
+  });
+
   it('ends far above the curve', () => {
     const bowl = on(huberSum({ d: 4, spread: 10 }), { h: 1 });
     expect(looseness('gd/convex-last-iterate-exact', bowl, 50)).toMatch(/^the bound ends \d+ times above the curve$/);

@@ -10,7 +10,7 @@ import { surveyTable } from '../../../src/output/format/surveyTable.js';
 
 const rate = { id: 'a', variable: 'k', fitted: -0.98, boundSlope: -1, status: 'same rate' } as Reproduction;
 const entry: SurveyEntry = {
-  schema: 'boundlab/survey@2',
+  schema: 'boundlab/survey@3',
   method: 'sam',
   setting: 'convex',
   order: '1/k',
@@ -37,10 +37,14 @@ it.each([
   ['T=4096', { proved: false, maxIterations: 4096 }],
   ['workers', { proved: false, maxIterations: 4096, maxWorkers: 8 }],
   ['conjecture', { credit: 'conjecture' }],
-  ['as SGD', { baseline: 'SGD' }],
+  ['stability proved', { statement: 'E[genGap] <= 2*G^2*eta*k/n' }],
+  [
+    'vacuous in this run',
+    { rate: { ...rate, loose: 'the bound ends at 2 times the initial error', vacuousInRun: true } },
+  ],
   ['loose', { rate: { ...rate, loose: 'the bound ends 300 times above the curve' } }],
   ['weak test', { vacuous: true }],
-  ['1/k*', { partial: true }],
+  ['1/k (no noise)', { restriction: 'no noise' }],
   ['quadratics', { variant: 'quadratics' }],
   ['stored', { stored: true }],
 ])('shows "%s" in a cell only where it applies', (text, changes) => {

@@ -23,7 +23,7 @@ const cellLink = ({ method, setting, theorem }: PlacedTheorem) => (
 const methodLink = ({ method, theorem }: PlacedTheorem) => <a href={theoremHash(theorem)}>{method}</a>;
 
 export function Conclusions({ survey }: { readonly survey: SurveyGrid }) {
-  const { count, attained, loose, provedGains, withoutGain, failing } = conclusionsOf(survey.methods);
+  const { count, attained, loose, provedGains, failing } = conclusionsOf(survey.methods);
   const { falseBounds } = survey;
   const [loosest] = loose;
   const baselines = [...new Set(provedGains.map(({ theorem }) => theorem.improvesOn))];
@@ -56,11 +56,6 @@ export function Conclusions({ survey }: { readonly survey: SurveyGrid }) {
                 bound of {baseline}.{' '}
               </span>
             ))}
-          </li>
-        )}
-        {withoutGain > 0 && (
-          <li>
-            <b>No gain:</b> in {countText(withoutGain, 'cell')}, the bound only inherits the order of a simpler method.
           </li>
         )}
         {failing.length > 0 && (

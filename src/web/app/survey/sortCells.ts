@@ -36,7 +36,6 @@ export function conclusionsOf(rows: readonly GridRow[]) {
     /** The farthest comes first. */
     loose: bounds.filter(isLoose).reverse(),
     provedGains: firstOfEachMethod(gains),
-    withoutGain: cells.filter(({ theorem }) => theorem.baseline).length,
     failing: firstOfEachMethod(cells.filter(({ theorem }) => theorem.rate!.boundLabel === 'lower bound')),
   };
 }
