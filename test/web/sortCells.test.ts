@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import type { CellRate, GridRow, GridTheorem } from '../../src/output/plots/cell.js';
-import { conclusionsOf, type PlacedTheorem } from '../../src/web/app/survey/sortCells.js';
+import { conclusionsOf, type PlacedTheorem, summarizeRow } from '../../src/web/app/survey/sortCells.js';
 
 type Rate = Omit<Partial<CellRate>, 'bound'> & { bound?: number };
 
@@ -35,4 +35,25 @@ it('counts a gain only if it is proved', () => {
     row('cycles', { boundLabel: 'lower bound' }),
   ]);
   expect([names(provedGains), names(failing)]).toEqual([['proved'], ['cycles']]);
+});
+
+it('says what is guaranteed for a method and how close its runs come, class by class', () => {
+  const cell = (order: string, rate: Rate, changes: Partial<GridTheorem> = {}) =>
+    row('', rate, { order, ...changes }).cells[0];
+  const cells = [
+    cell('1/k', { bound: 30 }, { variant: 'variant: SAdam' }),
+    cell('can fail', { boundLabel: 'lower bound' }, { variant: 'small β₂' }),
+    cell('1/k', { bound: 0.1 }, { evidence: 'failed' }),
+    cell('1/√T', { bound: 1e3, loose: 'far', vacuousInRun: true }),
+  ];
+  const [guarantee, runs] = summarizeRow({ ...row('Adam', {}), cells }).map((text) => text.replace(/<.*?>/g, ''));
+  expect(guarantee.split('; ')).toEqual([
+    'Adam has the rate 1/k (variant: SAdam) for strongly convex losses',
+    'can fail (small β₂) for convex losses',
+    'has the rate 1/k (failed in this run) for PL losses',
+    'has the rate 1/√T for non-convex losses.',
+  ]);
+  expect(runs).toBe(
+    'In our runs, the bound ends 30 times above the curve for strongly convex losses; is vacuous for non-convex losses.',
+  );
 });

@@ -1,10 +1,12 @@
-/** Draws rows of the survey's grid as one image for the README. */
+/** Draws rows of the survey's grid as one image for the README, with the four classes of losses. */
 
-import { type Absence, COLUMNS, drawCell, type GridRow, type GridTheorem } from './cell.js';
+import { type Absence, CLASS_COLUMNS, drawCell, type GridRow, type GridTheorem } from './cell.js';
 import { BOUND_STYLE, CELL_PLOT, CURVE_STYLE } from './cellPlot.js';
 import { element, text } from './svgText.js';
 
-const SIZE = { names: 94, column: 196, row: 164, head: 48, key: 52, edge: 10 };
+/** The image is as wide as a README, so a font size is its size on the screen. */
+const SIZE = { names: 66, column: 186, row: 186, head: 50, key: 54, edge: 10 };
+const PLOT_SCALE = 1.5;
 const SERIF = 'Palatino, "Palatino Linotype", "TeX Gyre Pagella", "Book Antiqua", Georgia, serif';
 const SANS = '"Source Sans 3", "Segoe UI", "Helvetica Neue", Arial, sans-serif';
 
@@ -33,56 +35,41 @@ const muted = { fill: 'var(--muted)' };
 const serif = { 'font-family': SERIF };
 
 function cellSvg([theorem]: readonly GridTheorem[], absence?: Absence): string {
-  const { width, height } = CELL_PLOT;
-  if (!theorem)
-    return text(`${absence?.heading}<br>${absence?.citation ?? ''}`, SIZE.column / 2 - 8, 38 + height / 2, 10, {
-      ...muted,
-      'text-anchor': 'middle',
-    });
-  const { order = '', author, variant, rate } = theorem;
-  const { color, plot, status, remark } = drawCell(theorem);
-  const labeled = (name: string, power: string, y: number, fill: string): string =>
-    power && text(name, width + 5, y, 10, { fill }) + text(power, width + 5, y + 16, 14, { ...serif, fill });
+  const height = PLOT_SCALE * CELL_PLOT.height;
+  if (!theorem) return text(absence?.heading ?? '', SIZE.column / 2 - 8, 44 + height / 2, 13, { ...muted, 'text-anchor': 'middle' });
+  const { order = '', variant = '', rate } = theorem;
   return [
-    text(order, 0, 14, 15, serif),
-    text(variant ?? '', 0, 28, 10, muted),
-    at(0, 34, plot),
-    rate ? labeled(rate.boundLabel ?? 'bound', rate.bound, 48, 'var(--ink)') : '',
-    rate ? labeled('measured', rate.measured, 84, color) : '',
-    text(`${author}<br><b>${status}</b>`, 0, height + 47, 10),
-    text(remark ?? '', 0, height + 73, 10, muted),
+    text(order, 0, 17, 15, serif),
+    text(variant, 0, 34, 13, muted),
+    at(0, 42, element('g', { transform: `scale(${PLOT_SCALE})` }, drawCell(theorem).plot)),
+    text(rate?.vacuousInRun ? 'vacuous in this run' : '', 0, height + 58, 13, muted),
   ].join('');
 }
 
 /** @param remark - One line below the rows. */
 export function gridSvg(rows: readonly GridRow[], remark: string): string {
   const { names, column, row, head, key, edge } = SIZE;
-  const columns = Object.values(COLUMNS);
+  const columns = CLASS_COLUMNS;
   const bottom = head + row * rows.length;
   const size = { width: names + column * columns.length + 2 * edge, height: bottom + key + edge };
   const rule = (y: number, stroke: string): string =>
     element('path', { d: `M0 ${y + 0.5}H${size.width - 2 * edge}`, stroke });
   const headings = columns.map(({ name, gloss, sketch }, i) => {
     const drawing = element('path', { d: sketch, fill: 'none', stroke: 'var(--ink)', 'stroke-width': 1.3 });
-    return at(names + column * i, 10, drawing + text(name, 52, 12, 15.5, serif) + text(gloss, 52, 27, 11, muted));
+    return at(names + column * i, 10, drawing + text(name, 50, 12, 16, serif) + text(gloss, 50, 29, 13, muted));
   });
   const lines = rows.map(({ name, cells, absences }, i) => {
-    const content = cells.map((cell, j) => at(names + column * j, 5, cellSvg(cell, absences[j]))).join('');
-    const heading = text(name, 0, 78, 15.5, serif);
+    const content = columns.map((_, j) => at(names + column * j, 5, cellSvg(cells[j], absences[j]))).join('');
+    const heading = text(name.replaceAll(' ', '<br>'), 0, 100, 16, serif);
     return at(0, head + row * i, rule(0, i === 0 ? 'var(--ink)' : 'var(--line)') + heading + content);
   });
   const line = (style: object): string => element('path', { d: 'M0 0H24', ...style });
   const legend = [
     at(0, 0, line(BOUND_STYLE) + text('bound', 30, 4, 13)),
     at(84, 0, line({ ...CURVE_STYLE, stroke: 'var(--run)' }) + text('measured', 30, 4, 13, { fill: 'var(--run)' })),
-    text(
-      'A band is a 95% interval. A machine proof is verified in exact arithmetic. “Tested”: property tests found no counterexample.',
-      200,
-      4,
-      13,
-    ),
+    text('The gray area violates the bound. A dotted line is a second bound.', 200, 4, 13),
   ];
-  const notes = [at(0, bottom + 19, legend.join('')), text(remark, 0, bottom + 42, 12.5, muted)];
+  const notes = [at(0, bottom + 19, legend.join('')), text(remark, 0, bottom + 44, 13, muted)];
   const root = {
     xmlns: 'http://www.w3.org/2000/svg',
     ...size,

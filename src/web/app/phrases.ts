@@ -74,3 +74,7 @@ export function headline({ summary, title }: Pick<TheoremSummary, 'summary' | 't
 export function upper(text: string): string {
   return /^\p{Ll}\p{L}/u.test(text) || /^a (?!beyond)/.test(text) ? text.charAt(0).toUpperCase() + text.slice(1) : text;
 }
+
+/** Joins words or links as in 'a, b and c'. */
+export const listOf = <Item>(items: readonly Item[]) =>
+  items.flatMap((item, i) => [i === 0 ? '' : i === items.length - 1 ? ' and ' : ', ', item]);

@@ -1,19 +1,12 @@
 /** Says in a few sentences what the survey found. Every number and every name comes from the results of the run. */
 
-import type { ComponentChildren } from 'preact';
 import type { SurveyGrid } from '../../data/data.js';
-import { countText } from '../phrases.js';
+import { countText, listOf } from '../phrases.js';
 import { hashOf } from '../route.js';
 import { theoremHash } from './Cell.js';
 import { conclusionsOf, NEARLY_ATTAINED, type PlacedTheorem } from './sortCells.js';
 
-/** On a narrower screen the sentences are folded, so that the first plot is visible. */
-const WIDE_SCREEN = '(min-width: 60rem)';
 const MAX_EXAMPLES = 3;
-
-/** Joins links as in 'a, b and c'. */
-const listOf = (items: readonly ComponentChildren[]) =>
-  items.map((item, i) => [i === 0 ? '' : i === items.length - 1 ? ' and ' : ', ', item]);
 
 const cellLink = ({ method, setting, theorem }: PlacedTheorem) => (
   <a href={theoremHash(theorem)}>
@@ -24,12 +17,12 @@ const methodLink = ({ method, theorem }: PlacedTheorem) => <a href={theoremHash(
 
 export function Conclusions({ survey }: { readonly survey: SurveyGrid }) {
   const { count, attained, loose, provedGains, failing } = conclusionsOf(survey.methods);
-  const { falseBounds } = survey;
+  const { errata } = survey;
   const [loosest] = loose;
   const baselines = [...new Set(provedGains.map(({ theorem }) => theorem.improvesOn))];
   return (
-    <details class="conclusions" open={matchMedia(WIDE_SCREEN).matches}>
-      <summary>What the survey found</summary>
+    <section class="conclusions" aria-labelledby="conclusions">
+      <h2 id="conclusions">What the survey found</h2>
       <ul>
         <li>
           <b>What is tested:</b> each inequality, as a property on randomly drawn problems. Each rate is measured on one
@@ -43,8 +36,8 @@ export function Conclusions({ survey }: { readonly survey: SurveyGrid }) {
         )}
         {loosest && (
           <li>
-            <b>Loose:</b> {countText(loose.length, 'bound')} of the grid say little on the problem that we ran. The
-            farthest from its curve is {cellLink(loosest)}: {loosest.theorem.rate!.loose}.
+            <b>Loose:</b> {countText(loose.length, 'bound')} of the grid say little on the problem that we ran. An
+            example is {cellLink(loosest)}: {loosest.theorem.rate!.loose}.
           </li>
         )}
         {provedGains.length > 0 && (
@@ -63,20 +56,14 @@ export function Conclusions({ survey }: { readonly survey: SurveyGrid }) {
             <b>Can fail:</b> a counterexample in the grid keeps {listOf(failing.map(methodLink))} from converging.
           </li>
         )}
-        {falseBounds.length > 0 && (
+        {errata > 0 && (
           <li>
-            <b>Errata:</b> <a href={hashOf('false')}>{countText(falseBounds.length, 'published statement')}</a> have a
-            counterexample. Most are slips that leave the rate intact, and some need the usual reading of an assumption:{' '}
-            {falseBounds.map(({ id, falseClaim, claimedIn }, i) => [
-              i > 0 && '; ',
-              <a key={id} href={hashOf('theorem', id, { claim: String(falseClaim) })}>
-                {claimedIn}
-              </a>,
-            ])}
-            . The grid shows other statements, or corrected ones.
+            <b>Errata:</b> <a href={hashOf('false')}>{countText(errata, 'published statement')}</a> have a
+            counterexample. Most are slips that leave the rate intact, and some need the usual reading of an assumption.
+            The grid shows other statements, or corrected ones.
           </li>
         )}
       </ul>
-    </details>
+    </section>
   );
 }

@@ -1,6 +1,8 @@
 /** Sorts the cells of the grid by what they show. Only cells that passed are counted. */
 
-import { COLUMNS, type GridRow, type GridTheorem } from '../../../output/plots/cell.js';
+import { CLASS_COLUMNS, COLUMNS, type GridRow, type GridTheorem } from '../../../output/plots/cell.js';
+import { numberText } from '../figure/scale.js';
+import { listOf } from '../phrases.js';
 
 /** A bound is nearly attained if it ends at most this many times above its curve. */
 export const NEARLY_ATTAINED = 2;
@@ -18,14 +20,17 @@ function slackOf({ theorem }: PlacedTheorem): number {
   return Math.max(ratio, 1 / ratio);
 }
 
+const SETTINGS = Object.values(COLUMNS).map(({ name }) => (name === 'PL' ? name : name.toLowerCase()));
+
+const hasPassed = ({ evidence }: GridTheorem): boolean => evidence !== 'failed' && evidence !== 'inconclusive';
+
 const firstOfEachMethod = (cells: readonly PlacedTheorem[]): PlacedTheorem[] =>
   cells.filter((cell) => cell === cells.find(({ method }) => method === cell.method));
 
 export function conclusionsOf(rows: readonly GridRow[]) {
-  const settings = Object.values(COLUMNS).map(({ name }) => (name === 'PL' ? name : name.toLowerCase()));
   const cells = rows
-    .flatMap(({ name, cells }) => cells.map(([theorem], i) => ({ method: name, setting: settings[i], theorem })))
-    .filter(({ theorem }) => theorem?.rate && theorem.evidence !== 'failed' && theorem.evidence !== 'inconclusive');
+    .flatMap(({ name, cells }) => cells.map(([theorem], i) => ({ method: name, setting: SETTINGS[i], theorem })))
+    .filter(({ theorem }) => theorem?.rate && hasPassed(theorem));
   const bounds = cells.filter(({ theorem }) => !theorem.rate!.boundLabel).sort((a, b) => slackOf(a) - slackOf(b));
   const isLoose = ({ theorem }: PlacedTheorem): boolean => theorem.rate!.loose !== undefined;
   const gains = cells.filter(({ theorem }) => theorem.improvesOn && theorem.evidence === 'proved');
@@ -38,4 +43,37 @@ export function conclusionsOf(rows: readonly GridRow[]) {
     provedGains: firstOfEachMethod(gains),
     failing: firstOfEachMethod(cells.filter(({ theorem }) => theorem.rate!.boundLabel === 'lower bound')),
   };
+}
+
+/** Lists the classes that have the same text together, as in 'is loose for convex and PL losses'. */
+function byClass(cells: readonly PlacedTheorem[], textOf: (cell: PlacedTheorem) => string): string {
+  const classesWith = (text: string) => cells.filter((cell) => textOf(cell) === text).map(({ setting }) => setting);
+  return [...new Set(cells.map(textOf))].map((text) => `${text} for ${listOf(classesWith(text)).join('')} losses`).join('; ');
+}
+
+function describeGuarantee({ theorem }: PlacedTheorem): string {
+  const { order, variant } = theorem;
+  const claim = order === 'can fail' ? order : `has the rate <span class="order">${order}</span>`;
+  const remarks = [variant, hasPassed(theorem) ? undefined : `${theorem.evidence} in this run`].filter(Boolean);
+  return remarks.length > 0 ? `${claim} (${remarks.join('; ')})` : claim;
+}
+
+function describeDistance(cell: PlacedTheorem): string {
+  const { loose, vacuousInRun, xScale } = cell.theorem.rate!;
+  if (vacuousInRun) return 'is vacuous';
+  if (loose) return 'is loose';
+  if (slackOf(cell) <= NEARLY_ATTAINED) return `ends within a factor ${NEARLY_ATTAINED} of the curve`;
+  return xScale === 'linear'
+    ? 'needs at most ten times the measured iterations'
+    : `ends ${numberText(slackOf(cell), 2)} times above the curve`;
+}
+
+/** Says in two sentences of HTML what is guaranteed for a method on the classes of losses, and how close its runs come. */
+export function summarizeRow({ name, cells }: GridRow): string[] {
+  const placed = CLASS_COLUMNS.flatMap((_, i) => cells[i].slice(0, 1).map((theorem) => ({ method: name, setting: SETTINGS[i], theorem })));
+  const measured = placed.filter(({ theorem }) => theorem.rate && !theorem.rate.boundLabel && hasPassed(theorem));
+  return [
+    `${name} ${byClass(placed, describeGuarantee)}.`,
+    measured.length > 0 ? `In our runs, the bound ${byClass(measured, describeDistance)}.` : 'No run is drawn under an upper bound.',
+  ];
 }
