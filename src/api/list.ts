@@ -41,7 +41,10 @@ export function list(index: HandbookIndex, query: readonly string[] = []): ListR
 
 const EVIDENCE: readonly (readonly [label: string, applies: (entry: ListEntry) => boolean])[] = [
   ['tested numerically', ({ stages }) => stages.includes('randomTests')],
-  ['with a claim compared with its source', ({ claims, otherClaims }) => [...claims, ...otherClaims].some(({ standing }) => standing?.seen)],
+  [
+    'with a claim compared with its source',
+    ({ claims, otherClaims }) => [...claims, ...otherClaims].some(({ standing }) => standing?.seen),
+  ],
   ['with a PEP formulation', ({ stages }) => stages.includes('worstCase')],
   ['whose worst case can be certified', ({ stages }) => stages.includes('certificate')],
   ['with a claim proved for every k', ({ claims }) => claims.some(({ proved }) => proved)],

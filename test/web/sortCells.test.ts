@@ -48,12 +48,12 @@ it('says what is guaranteed for a method and how close its runs come, class by c
   ];
   const [guarantee, runs] = summarizeRow({ ...row('Adam', {}), cells }).map((text) => text.replace(/<.*?>/g, ''));
   expect(guarantee.split('; ')).toEqual([
-    'Adam has the rate 1/k (variant: SAdam) for strongly convex losses',
-    'can fail (small β₂) for convex losses',
-    'has the rate 1/k (failed in this run) for PL losses',
-    'has the rate 1/√T for non-convex losses.',
+    'For strongly convex losses, the guarantee is 1/k (variant: SAdam)',
+    'for convex losses, the method can fail (small β₂)',
+    'for PL losses, the guarantee is 1/k (failed in this run)',
+    'for non-convex losses, the guarantee is 1/√T.',
   ]);
   expect(runs).toBe(
-    'In our runs, the bound ends 30 times above the curve for strongly convex losses; is vacuous for non-convex losses.',
+    'In our runs, the bound for strongly convex losses ends 30 times above the curve and the one for non-convex losses is vacuous.',
   );
 });

@@ -36,7 +36,11 @@ const serif = { 'font-family': SERIF };
 
 function cellSvg([theorem]: readonly GridTheorem[], absence?: Absence): string {
   const height = PLOT_SCALE * CELL_PLOT.height;
-  if (!theorem) return text(absence?.heading ?? '', SIZE.column / 2 - 8, 44 + height / 2, 13, { ...muted, 'text-anchor': 'middle' });
+  if (!theorem)
+    return text(absence?.heading ?? '', SIZE.column / 2 - 8, 44 + height / 2, 13, {
+      ...muted,
+      'text-anchor': 'middle',
+    });
   const { order = '', variant = '', rate } = theorem;
   return [
     text(order, 0, 17, 15, serif),
@@ -56,7 +60,13 @@ export function gridSvg(rows: readonly GridRow[], remark: string): string {
     element('path', { d: `M0 ${y + 0.5}H${size.width - 2 * edge}`, stroke });
   const headings = columns.map(({ name, gloss, sketch }, i) => {
     const drawing = element('path', { d: sketch, fill: 'none', stroke: 'var(--ink)', 'stroke-width': 1.3 });
-    return at(names + column * i, 10, drawing + text(name, 50, 12, 16, serif) + text(gloss, 50, 29, 13, muted));
+    return at(
+      names + column * i,
+      10,
+      element('g', { transform: 'translate(0 -3) scale(0.7)' }, drawing) +
+        text(name, 36, 12, 16, serif) +
+        text(gloss, 0, 32, 13, muted),
+    );
   });
   const lines = rows.map(({ name, cells, absences }, i) => {
     const content = columns.map((_, j) => at(names + column * j, 5, cellSvg(cells[j], absences[j]))).join('');

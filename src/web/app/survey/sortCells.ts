@@ -2,7 +2,7 @@
 
 import { CLASS_COLUMNS, COLUMNS, type GridRow, type GridTheorem } from '../../../output/plots/cell.js';
 import { numberText } from '../figure/scale.js';
-import { listOf } from '../phrases.js';
+import { listOf, upper } from '../phrases.js';
 
 /** A bound is nearly attained if it ends at most this many times above its curve. */
 export const NEARLY_ATTAINED = 2;
@@ -45,17 +45,19 @@ export function conclusionsOf(rows: readonly GridRow[]) {
   };
 }
 
-/** Lists the classes that have the same text together, as in 'is loose for convex and PL losses'. */
-function byClass(cells: readonly PlacedTheorem[], textOf: (cell: PlacedTheorem) => string): string {
-  const classesWith = (text: string) => cells.filter((cell) => textOf(cell) === text).map(({ setting }) => setting);
-  return [...new Set(cells.map(textOf))].map((text) => `${text} for ${listOf(classesWith(text)).join('')} losses`).join('; ');
+/** Groups the classes that have the same text, as in { losses: 'convex and PL losses', text: 'is loose' }. */
+function byClass(cells: readonly PlacedTheorem[], textOf: (cell: PlacedTheorem) => string) {
+  return [...new Set(cells.map(textOf))].map((text) => {
+    const classes = cells.filter((cell) => textOf(cell) === text).map(({ setting }) => setting);
+    return { losses: `${listOf(classes).join('')} losses`, text };
+  });
 }
 
 function describeGuarantee({ theorem }: PlacedTheorem): string {
   const { order, variant } = theorem;
-  const claim = order === 'can fail' ? order : `has the rate <span class="order">${order}</span>`;
+  const claim = order === 'can fail' ? 'the method can fail' : `the guarantee is <span class="order">${order}</span>`;
   const remarks = [variant, hasPassed(theorem) ? undefined : `${theorem.evidence} in this run`].filter(Boolean);
-  return remarks.length > 0 ? `${claim} (${remarks.join('; ')})` : claim;
+  return remarks.length > 0 ? `${claim} (${remarks.join(', ')})` : claim;
 }
 
 function describeDistance(cell: PlacedTheorem): string {
@@ -68,12 +70,20 @@ function describeDistance(cell: PlacedTheorem): string {
     : `ends ${numberText(slackOf(cell), 2)} times above the curve`;
 }
 
-/** Says in two sentences of HTML what is guaranteed for a method on the classes of losses, and how close its runs come. */
+/**
+ * Says in two sentences of HTML what is guaranteed for a method on the classes of losses, and how close its runs come.
+ */
 export function summarizeRow({ name, cells }: GridRow): string[] {
-  const placed = CLASS_COLUMNS.flatMap((_, i) => cells[i].slice(0, 1).map((theorem) => ({ method: name, setting: SETTINGS[i], theorem })));
+  const placed = CLASS_COLUMNS.flatMap((_, i) =>
+    cells[i].slice(0, 1).map((theorem) => ({ method: name, setting: SETTINGS[i], theorem })),
+  );
   const measured = placed.filter(({ theorem }) => theorem.rate && !theorem.rate.boundLabel && hasPassed(theorem));
+  const guarantees = byClass(placed, describeGuarantee).map(({ losses, text }) => `for ${losses}, ${text}`);
+  const distances = byClass(measured, describeDistance).map(
+    ({ losses, text }, i) => `${i === 0 ? 'the bound' : 'the one'} for ${losses} ${text}`,
+  );
   return [
-    `${name} ${byClass(placed, describeGuarantee)}.`,
-    measured.length > 0 ? `In our runs, the bound ${byClass(measured, describeDistance)}.` : 'No run is drawn under an upper bound.',
+    `${upper(guarantees.join('; '))}.`,
+    distances.length > 0 ? `In our runs, ${listOf(distances).join('')}.` : 'No run is drawn under an upper bound.',
   ];
 }
