@@ -61,12 +61,13 @@ function describeGuarantee({ theorem }: PlacedTheorem): string {
 }
 
 function describeDistance(cell: PlacedTheorem): string {
-  const { loose, vacuousInRun, xScale } = cell.theorem.rate!;
+  const { loose, vacuousInRun, iterationFactor } = cell.theorem.rate!;
   if (vacuousInRun) return 'is vacuous';
   if (loose) return 'is loose';
-  if (slackOf(cell) <= NEARLY_ATTAINED) return `ends within a factor ${NEARLY_ATTAINED} of the curve`;
-  return xScale === 'linear'
-    ? 'needs at most ten times the measured iterations'
+  if (iterationFactor !== undefined)
+    return iterationFactor > 1 ? `needs ${iterationFactor} times the measured iterations` : 'has the measured rate';
+  return slackOf(cell) <= NEARLY_ATTAINED
+    ? `ends within a factor ${NEARLY_ATTAINED} of the curve`
     : `ends ${numberText(slackOf(cell), 2)} times above the curve`;
 }
 
