@@ -24,10 +24,10 @@ export default theorem({
     Ginf: '$G_\\infty$ almost sure bound on the largest coordinate of a stochastic gradient [F/X]',
     alpha: 'step size [X]',
     eps: '$\\varepsilon$ constant added to the denominator [F/X]',
-    b: 'effective length of the momentum',
-    start: 'term of the initial gap',
-    noise: 'term of the noise',
-    changes: 'term of the changes of the preconditioner',
+    b: 'mean age of a gradient in the momentum',
+    start: 'initial gap term',
+    noise: 'noise term',
+    changes: 'error term from the changes of the preconditioner',
   },
   claim: 'E[meanGradSquared] <= (Ginf + eps)*(start + noise + changes) when k >= 1',
 
@@ -35,9 +35,10 @@ export default theorem({
   provenance: { derived: 'docs/explanation/derivations.md#amsgrad' },
 
   proofIdea:
-    'Follow the point to which momentum would still carry the run: it takes scaled steps of SGD. The scale depends ' +
-    'on the newest gradient, but it only ever shrinks, so all its changes together are bounded. The rest is the ' +
-    'descent lemma, with scales between $1/(G + \\epsilon)$ and $1/\\epsilon$.',
+    'With the preconditioner $W = 1/(\\sqrt{v} + \\varepsilon)$, the auxiliary sequence $z = x - \\alpha bWm$ takes ' +
+    'preconditioned SGD steps. The preconditioner depends on the newest gradient, but it is nonincreasing, so the ' +
+    'resulting errors telescope. Apply the descent lemma to $z$, with ' +
+    '$1/(G_\\infty + \\varepsilon) \\le W \\le 1/\\varepsilon$.',
 
   tightness: { ratio: 0.8, on: on(noiselessHuber(), { beta2: 0.5, beta1: 0, alpha: '0.06*G/L', eps: 'G', T: 3000 }) },
   mutants: {
@@ -74,8 +75,8 @@ export default theorem({
   },
 
   notes:
-    'The bound has the three terms of Zhou et al., of the orders 1/(alpha k), alpha d and d/k, with constants of ' +
-    'our own. Chen et al. analyze decreasing step sizes, which cost a logarithm.',
+    'The bound has the three terms of Zhou et al., of the orders 1/(alpha k), alpha d and d/k, with constants of our ' +
+    'own. Chen et al. analyze decreasing step sizes, which add a logarithmic factor.',
   tier: 'core',
 });
 

@@ -19,7 +19,7 @@ export default theorem({
   method: onlineAmsGrad(AS_IN_SOURCE),
   where: ['0 < beta2 < 1', '0 <= beta1 < sqrt(beta2)', 'gamma = beta1/sqrt(beta2)', 'alpha > 0', '0 < lambda <= 1'],
   symbols: {
-    gamma: '$\\gamma$ the ratio beta1/sqrt(beta2), which is below 1',
+    gamma: '$\\gamma$ ratio beta1/sqrt(beta2), which is below 1',
     lambda: '$\\lambda$ decay factor of the momentum [1]',
   },
   claim: `regret <= ${START} + ${MOMENTUM} + ${STEPS} when k >= 1 and Q > 0`,
@@ -28,9 +28,10 @@ export default theorem({
   provenance: { published: 'reddi2018, Theorem 4', versionRead: 'ICLR 2018' },
 
   proofIdea:
-    'Expand the squared distance to the fixed decision in the metric of the step. The maximum keeps the steps from ' +
-    'growing, so these terms telescope. The momentum adds a term that its decay keeps small, and the squared steps ' +
-    'add up to a harmonic sum under a square root.',
+    'Expand the squared distance to the comparator in the norm of the preconditioner. The maximum in the second ' +
+    'moment makes the effective step sizes nonincreasing, so the distance terms telescope. The momentum adds a term ' +
+    'that is bounded because the momentum parameter decays geometrically. By the Cauchy-Schwarz inequality, the sum ' +
+    'of the squared steps is at most a multiple of $Q\\sqrt{1 + \\log k}$.',
 
   mutants: {
     [`${START} + ${MOMENTUM}`]: { counterexample: corner(20), reason: 'omits the term proportional to the step size' },

@@ -15,7 +15,7 @@ export default theorem({
   method: onlineAmsGrad(UNCORRECTED),
   where: ['0 < beta2 < 1', '0 <= beta1 < sqrt(beta2)', 'gamma = beta1^2/beta2', 'alpha > 0'],
   symbols: {
-    gamma: '$\\gamma$ the ratio beta1^2/beta2, which is below 1',
+    gamma: '$\\gamma$ ratio beta1^2/beta2, which is below 1',
   },
   claims: {
     momentum: {
@@ -57,10 +57,10 @@ export default theorem({
   source: ['alacaoglu2020, Theorem 1', 'reddi2018, Theorem 4'],
 
   proofIdea:
-    'Write each gradient as a difference of two successive momenta: up to terms that telescope, the regret is that ' +
-    'against the momenta. Expand the squared distance to the fixed decision in the metric of the step; as the ' +
-    'maximum keeps the steps from growing, these terms telescope too. The squared steps add up to a harmonic sum ' +
-    'under a square root, which gives the logarithm.',
+    'Write $g_t = (m_t - \\beta_1 m_{t-1})/(1 - \\beta_1)$, so that summation by parts replaces the gradients in the ' +
+    'regret by the momenta. Expand the squared distance to the comparator in the norm of the preconditioner. The ' +
+    'maximum in the second moment makes the effective step sizes nonincreasing, so the distance terms telescope. By ' +
+    'the Cauchy-Schwarz inequality, the sum of the squared steps is at most a multiple of $Q\\sqrt{1 + \\log k}$.',
 
   examples: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75, T: 60 }),
   testRanges: {

@@ -83,11 +83,12 @@ export default theorem({
   source: ['guo2021', 'li2023adam'],
 
   proofIdea:
-    'Each coordinate has a step size between $\\eta/(G + \\epsilon)$ and $\\eta/\\epsilon$. So the descent lemma ' +
-    'gives a decrease of the squared gradient over $G + \\epsilon$ and of a multiple of the squared step, up to the ' +
-    'squared error of the momentum over $\\epsilon$. That error contracts by $\\beta_1$ in each iteration, and ' +
-    'grows with the noise and the change of the gradient. For these step sizes, the decrease by the squared step ' +
-    'absorbs the change of the gradient.',
+    'Each coordinate has a step size between $\\eta/(G_\\infty + \\varepsilon)$ and $\\eta/\\varepsilon$. For the ' +
+    'step $s$ and the momentum error $e = m - \\nabla f(x)$, the descent lemma gives a decrease of ' +
+    '$\\eta\\|\\nabla f\\|^2/(2(G_\\infty + \\varepsilon))$ plus a multiple of $\\|s\\|^2$, up to the error ' +
+    '$\\eta\\|e\\|^2/(2\\varepsilon)$. In expectation $\\|e\\|^2$ contracts by $\\beta_1$, up to the noise and a ' +
+    'multiple of $L^2\\|s\\|^2$. For these step sizes, the terms in $\\|s\\|^2$ can be dropped from the sum over the ' +
+    'iterations.',
 
   without: {
     eta: {
@@ -117,9 +118,9 @@ export default theorem({
 
   notes:
     'Guo et al. prove this rate for every method whose coordinate-wise step sizes lie between two constants, here ' +
-    'eta/(Ginf + eps) and eta/eps. The bound follows their argument, with constants of our own and step sizes up ' +
-    'to (1 - beta1) eps/L. The moving averages start at the first gradient and its square. For the ' +
-    'usual eps = 1e-8, the admissible steps are so short that the bound says little.',
+    'eta/(Ginf + eps) and eta/eps. The bound follows their argument, with constants of our own and step sizes up to ' +
+    '(1 - beta1) eps/L. The moving averages start at the first gradient and its square. For the usual eps = 1e-8, ' +
+    'the admissible step sizes are so small that the bound is of little practical use.',
   tier: 'core',
 });
 

@@ -24,7 +24,7 @@ export default theorem({
     radius: '$R$ radius of the feasible interval [X]',
     lambda: '$\\lambda$ decay of the momentum parameter [1]',
     first: 'term of the bound with the corrected second moment',
-    third: 'term of the bound that does not grow',
+    third: 'constant term of the bound',
   },
   claims: {
     linear: {
@@ -42,9 +42,9 @@ export default theorem({
   source: 'reddi2018, Theorem 1',
 
   proofIdea:
-    'Adam divides the large gradient by its own size and soon forgets it, so two small gradients undo its step. ' +
-    'Each period adds at least a constant to the regret, while the bound grows like the square root of the number ' +
-    'of rounds.',
+    'The large gradient is normalized by a second moment of the order of its square, which decays within one round. ' +
+    'The two steps along the small gradients therefore cancel the step along the large one. Each period adds at ' +
+    'least a constant to the regret, while the printed bound is $O(\\sqrt{k})$.',
 
   falseClaims: {
     'regret <= first + alpha*Ginf/sqrt(1 - beta2)*Q + third when k >= 1': {

@@ -20,8 +20,8 @@ export default theorem({
   symbols: {
     alpha: 'step size [X]',
     c: 'step size in units of sqrt(Delta/L)',
-    U: 'bound on the size of an update',
-    C: 'factor of the lag of the moving averages',
+    U: 'bound on each coordinate of the normalized update',
+    C: 'constant of the error from the past gradients in the moving averages',
   },
   claim: 'E[mean_{j<k} |∇f(x_j)|_1] <= Delta/(alpha*k) + C*alpha*d*L + (3 + U)*sqrt(d*sigma2) when k >= 1',
 
@@ -29,9 +29,10 @@ export default theorem({
   provenance: { derived: 'docs/explanation/derivations.md#adam-without-bounded-gradients' },
 
   proofIdea:
-    'Every update is bounded, so the gradient changes little within the memory of the moving averages. Up to that ' +
-    'lag and the noise, each coordinate moves by $\\alpha$ against the sign of its partial derivative. The descent ' +
-    'lemma turns this into a decrease by $\\alpha \\|\\nabla f\\|_1$.',
+    'By the Cauchy-Schwarz inequality, every coordinate of an update satisfies $|m|/\\sqrt{v} \\le U$. By ' +
+    'smoothness, the past gradients in the moving averages are therefore close to the current gradient. Up to this ' +
+    'error and the noise, the method is sign descent with the step size $\\alpha$. The descent lemma then gives a ' +
+    'decrease of $\\alpha\\|\\nabla f\\|_1$, up to these errors.',
 
   tightness: { ratio: 0.8, on: on(slope, { c: 0.002, T: 1500 }) },
   mutants: {
