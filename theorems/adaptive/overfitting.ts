@@ -39,7 +39,7 @@ export default theorem({
   symbols: {
     negatives: 'number of negative examples',
     surplus: 'excess of the positive over the negative examples',
-    method: '0 for AdaGrad, 1 for RMSProp, 2 for Adam',
+    method: 'index of the method: 0 for AdaGrad, 1 for RMSProp, 2 for Adam',
     steps: 'number of iterations',
     spread: '$\\max_i |w_i|/\\min_i |w_i|$ ratio of the largest to the smallest absolute weight',
     missed: '$R_-(w)$ error rate of the adaptive method on new negative examples',
@@ -76,14 +76,14 @@ export default theorem({
 
   proofIdea:
     'The vector $s = \\operatorname{sign}(X^\\top y)$ satisfies $Xs = 4y$. At a multiple of $s$, the gradient is a ' +
-    'multiple of $X^\\top y$, and dividing each coordinate by its size gives a multiple of $s$ again. On a new ' +
-    'example, the two constant features then outweigh the label.',
+    'multiple of $X^\\top y$, and dividing each coordinate by its absolute value gives a multiple of $s$ again. On a ' +
+    'new example, the two constant features then outweigh the label.',
 
   examples: sevenExamples,
 
   notes:
     'The methods use exact gradients and no damping. The source states the limit, and its proof shows that every ' +
-    'iterate has equal weights. The tests use short steps, for which the common weight stays positive.',
+    'iterate has equal weights. The tests use small step sizes, for which the common weight stays positive.',
 });
 
 /** Builds the least-squares problem of the source. */

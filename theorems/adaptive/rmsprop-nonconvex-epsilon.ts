@@ -49,9 +49,9 @@ export default theorem({
   testRanges: { T: '1..20', beta2: '{0.9, 0.5, 0.999}', eps: '[0.01*G, 100*G]' },
 
   notes:
-    'The bound is ours, and uses only that the denominator lies between eps and G + eps. Its floor falls with the ' +
-    'batch size, but not with the step size. For the usual eps = 1e-8, the admissible steps are so short that the ' +
-    'bound says little.',
+    'The bound is ours, and uses only that the denominator lies between eps and G + eps. Its error floor decreases ' +
+    'with the batch size, but not with the step size. For the usual eps = 1e-8, the admissible step sizes are so ' +
+    'small that the bound is of little practical use.',
   tier: 'core',
 });
 
