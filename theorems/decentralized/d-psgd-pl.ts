@@ -28,7 +28,7 @@ export default theorem({
   ],
   symbols: {
     V: 'bound on the squared consensus error',
-    B: 'floor of the squared gradient norm',
+    B: 'error floor of the squared gradient norm',
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
   },
   claim: 'E[gap] <= (1 - eta*mu)^k*Delta + B/(2*mu)',

@@ -30,7 +30,7 @@ export default theorem({
   where: { q: 'rho*(1 + eta*L)' },
   when: 'rho < 1',
   symbols: {
-    a: 'step size as a fraction of its limit',
+    a: 'step size as a fraction of its upper limit',
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
     q: 'contraction factor of the consensus error per step',
   },
@@ -39,9 +39,10 @@ export default theorem({
   source: 'koloskova2020',
 
   proofIdea:
-    'A step stretches the disagreement by $1 + \\eta L$ at most and adds $\\eta\\zeta$, and a round shrinks it by ' +
-    '$\\rho$. So different data add up in a geometric series. The noise is independent, and adds up only in the ' +
-    'square.',
+    'A gradient step multiplies the consensus error by at most $1 + \\eta L$, and the heterogeneity adds at most ' +
+    '$\\eta\\zeta$. A gossip round contracts the error by $\\rho$, so the heterogeneity terms form a geometric ' +
+    'series with the ratio $q$. The noise terms are independent, so their variances add, and form a geometric series ' +
+    'with the ratio $q^2$.',
   proof: {
     assuming: ['rho > 0'],
     state: ['x = mean_i x_i'],

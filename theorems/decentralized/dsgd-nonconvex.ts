@@ -30,7 +30,7 @@ export default theorem({
   symbols: {
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
     K: 'factor by which the network amplifies the heterogeneity',
-    drift: 'error from the disagreement of the nodes',
+    drift: 'term for the consensus error',
   },
   claim: 'E[meanGradSquared] <= 4*Delta/(eta*k) + 2*eta*L*sigma2/n + drift when k >= 1',
 

@@ -10,7 +10,7 @@ export default theorem({
 
   setting:
     'Let the links of a network be split into matchings with the Laplacians $L_l$, which are up independently with ' +
-    'probabilitys $p_l$, and let links that are up have the weight $\\alpha$. For the matrix $W$ of a round let ' +
+    'probabilities $p_l$, and let links that are up have the weight $\\alpha$. For the matrix $W$ of a round let ' +
     '$M = \\mathbb{E}[W^TW]$: a round leaves at most $\\|M - J\\|_2$ of the squared disagreement, in expectation.',
   parameters: {
     n: '2..inf',
@@ -46,9 +46,9 @@ export default theorem({
     J: 'averaging matrix',
     r: 'mixing rate of the expected graph',
     m: 'number of matchings',
-    B: '1 if matching l is active in outcome s',
+    B: 'indicator that matching l is active in outcome s',
     P: 'probabilities of the outcomes',
-    W: 'their mixing matrices',
+    W: 'mixing matrices of the outcomes',
     z: 'initial values of the nodes',
     S: 'second moment of the deviations from the mean',
   },
@@ -92,9 +92,9 @@ export default theorem({
   source: 'wang2019matcha',
 
   proofIdea:
-    'A round is $W = I - \\alpha\\sum_l B_l L_l$, with independent coins $B_l$. Expand the mean of its square: a ' +
-    'matching has $L_l^2 = 2L_l$. That gives $(I - \\alpha A)^2 + 2\\alpha^2 V$, whose norm is at most the sum of ' +
-    'two.',
+    'The mixing matrix is $W = I - \\alpha\\sum_l B_l L_l$, with independent Bernoulli variables $B_l$. The ' +
+    'Laplacian of a matching satisfies $L_l^2 = 2L_l$, so $\\mathbb{E}[W^2] = (I - \\alpha A)^2 + 2\\alpha^2 V$. ' +
+    'Subtract $J$, and apply the triangle inequality.',
 
   examples: [ringOfFive(0.5), ringOfFive(0.2)],
   testRanges: { k: '0..3', z: '[-1, 1]^n', n: '4..7', m: '1..3', alpha: '[0.01, 0.8]', p: '[0.1, 1]^m' },

@@ -41,8 +41,8 @@ export default theorem({
   method: randomGossipSgd,
   where: ['p > 0', '0 < eta <= p/(4*L)', 'B = eta*L*sigma2/n + 4*(eta*L)^2*(sigma2/p + 4*zeta2/p^2)'],
   symbols: {
-    p: 'expected fraction of the squared consensus error that a round removes',
-    B: 'floor of the squared gradient norm',
+    p: 'expected fraction of the squared consensus error that is removed in one round',
+    B: 'error floor of the squared gradient norm',
     zeta2: '$\\zeta^2$ heterogeneity: variance of the local gradients [F^2/X^2]',
   },
   claims: {
@@ -90,8 +90,9 @@ export default theorem({
   source: ['wang2019matcha, for the method', 'koloskova2020, Theorem 2, for the orders'],
 
   proofIdea:
-    'Each round keeps the mean of the nodes, and removes the fraction $p$ of their squared disagreement in ' +
-    'expectation. So the nodes stay close, and their mean follows mini-batch SGD with a small bias.',
+    'Each round preserves the average iterate, and contracts the expected squared consensus error by $1 - p$. That ' +
+    'error therefore stays below $4\\eta^2(\\sigma^2/p + 4\\zeta^2/p^2)$. The average iterate takes mini-batch SGD ' +
+    'steps whose bias is at most $L$ times the consensus error. Apply the descent lemma.',
 
   examples: noiseless(),
   testRanges: { T: '1..6' },
