@@ -17,7 +17,7 @@ export default theorem({
   when: 'D > 0',
   symbols: {
     M: 'number of workers',
-    o: 'order of arrival, encoded as its digits in base M',
+    o: 'number whose digits in base M encode the order of arrival',
     G: 'bound on the root mean square of a stochastic gradient [F/X]',
   },
   claim: 'E[meanGap] <= D^2/(2*eta*k) + eta*G^2*(2*M - 1 + (M - 1)^2/k)/2 when k >= 1',
@@ -29,9 +29,10 @@ export default theorem({
   },
 
   proofIdea:
-    'Follow the point at which every gradient is applied as soon as its work begins: it takes plain steps of SGD. ' +
-    'The real point lacks at most one gradient of each other worker, however old. So the two are never more than ' +
-    '$M - 1$ steps apart.',
+    'Define a virtual iterate $y$ to which every gradient is applied as soon as its computation starts, so that $y$ ' +
+    'takes plain SGD steps. The iterate $x$ lacks at most one gradient of each other worker, whatever its delay. ' +
+    'Hence $\\mathbb{E}\\|y - x\\| \\le (M - 1)\\eta G$. Insert this into the usual recursion for $\\|y - x^*\\|^2$, ' +
+    'and sum over the iterations.',
 
   tightness: { ratio: 0.9, on: absoluteValue(1, 0.1, 10) },
   mutants: {

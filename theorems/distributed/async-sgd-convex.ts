@@ -12,7 +12,7 @@ export default theorem({
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: varyingDelaySgd({ m: delayIndex('k') }),
   where: ['tau ∈ ℕ_0', '0 <= o < 1', '0 < eta <= 1/(L*(sqrt(2)*tau + 1))'],
-  symbols: { tau: '$\\tau$ longest delay in iterations', o: 'the delays, encoded in its digits in base tau + 1' },
+  symbols: { tau: '$\\tau$ longest delay in iterations', o: 'number whose digits in base tau + 1 encode the delays' },
   claims: {
     rate: {
       claim: 'E[f(mean_{j<=k} x_j) - f*] <= D^2/(eta*(k + 1)) + (1 + sqrt(2))*eta*sigma2',

@@ -16,7 +16,7 @@ export default theorem({
   symbols: {
     M: 'number of gradients in a step',
     tau: '$\\tau$ longest delay in iterations',
-    o: 'the delays, encoded in its digits in base tau + 1',
+    o: 'number whose digits in base tau + 1 encode the delays',
   },
   claims: {
     rate: {
@@ -35,9 +35,9 @@ export default theorem({
   source: 'lian2015, Theorem 1',
 
   proofIdea:
-    'A delayed gradient differs from the current gradient by at most $L$ times the length of the last $\\tau$ ' +
-    'steps. The noise of these steps adds the term in $\\eta^2\\tau$. The condition on the step size lets the ' +
-    'descent lemma absorb their means.',
+    'By smoothness, a delayed gradient differs from the current gradient by at most $L\\|x_k - x_{k-j}\\|$ for some ' +
+    '$j \\le \\tau$. The noise in these $j$ steps contributes the term in $\\eta^2\\tau$. Under the step size ' +
+    'condition, the negative terms of the descent lemma absorb the contribution of the exact gradients.',
 
   without: {
     eta: {

@@ -22,8 +22,8 @@ export default theorem({
   where: { limit: '2*sin(pi/(2*(2*tau + 1)))' },
   symbols: {
     tau: '$\\tau$ delay in steps',
-    c: 'step size as a fraction of its limit',
-    limit: 'largest stable step times curvature',
+    c: 'step size as a fraction of the stability threshold',
+    limit: 'stability threshold for the step size times the curvature',
   },
   claims: {
     stable: {
@@ -61,11 +61,14 @@ export default theorem({
   source: ['levin1976', 'arjevani2020'],
 
   proofIdea:
-    'The error follows $z^{\\tau + 1} - z^\\tau + \\eta h = 0$. As the step grows, the first root to reach the unit ' +
-    'circle does so at the angle $\\pi/(2\\tau + 1)$.',
+    'The error satisfies a linear recurrence with the characteristic equation ' +
+    '$z^{\\tau + 1} - z^\\tau + \\eta h = 0$. As the step size increases, the first root to reach the unit circle ' +
+    'has the argument $\\pi/(2\\tau + 1)$.',
 
   examples: [0, 1, 2, 5, 24].flatMap((tau) => [0.999, 1, 1.001].map((c) => scalarQuadratic(tau, c))),
   testRanges: { tau: '0..24', c: '[-1, 2]' },
 
-  notes: 'For every eigenvalue h of the Hessian separately; the largest decides.',
+  notes:
+    'On a general quadratic, the result applies to each eigenvalue h of the Hessian separately. The largest ' +
+    'eigenvalue determines the threshold.',
 });

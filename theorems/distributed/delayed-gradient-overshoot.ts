@@ -19,7 +19,7 @@ export default theorem({
   source: 'lian2015, for the method',
   provenance: { derived: 'The first tau + 1 steps all use the gradient h (x0 - x*) at the initial point.' },
 
-  proofIdea: 'Until a newer gradient arrives, the server repeats its first step, even beyond the minimizer.',
+  proofIdea: 'The first $\\tau + 1$ steps all use the gradient at $x_0$, so $x_k - x^* = (1 - k\\eta Mh)(x_0 - x^*)$.',
 
   mutants: { '(1 - eta*M*h)^k*D': 'uses the distance of gradient descent without delay' },
   examples: on(isotropicQuadratic({ curvature: 1, start: [1] }), { tau: 3, M: 2, eta: 0.3, T: 4 }),

@@ -22,9 +22,11 @@ export default theorem({
   },
 
   proofIdea:
-    'The descent lemma loses the squared difference of the fresh and the late gradient, at most $L^2$ times the ' +
-    'squared way of $\\tau$ steps. Short steps pay for the part of it that gradients make. The noise of these steps ' +
-    'is independent, and adds $\\tau\\eta^2\\sigma^2$.',
+    'In the descent lemma, the delay adds the error ' +
+    '$\\|\\nabla f(x_k) - \\nabla f(x_{k-\\tau})\\|^2 \\le L^2\\|x_k - x_{k-\\tau}\\|^2$. The noise terms of the ' +
+    'last $\\tau$ steps are independent, and contribute $\\tau\\eta^2\\sigma^2$ to this squared distance. Since ' +
+    '$(\\eta L\\tau)^2 \\le 1 - \\eta L$, the negative terms of the descent lemma absorb the contribution of the ' +
+    'exact gradients.',
 
   tightness: { ratio: 1, on: on(parabola(1, 0, 1, 1), exact()) },
   mutants: {

@@ -21,10 +21,11 @@ export default theorem({
   },
 
   proofIdea:
-    'In the descent lemma, the delay costs $L^2$ times the squared distance that the last $M - 1$ steps cover. ' +
-    'Their noise is independent of their gradients, and adds $(M - 1)\\eta^2\\sigma^2$ to it. Weight the iterations ' +
-    'by powers of $1 - \\eta\\mu$, which change by less than a factor 2 in a round, so that the decrease from each ' +
-    'delayed gradient absorbs its share of these distances. Then apply the PL inequality.',
+    'In the descent lemma, the delay $\\tau = M - 1$ adds the error $L^2\\|x_k - x_{k-\\tau}\\|^2$. The noise of the ' +
+    'last $\\tau$ steps is independent of their gradients, and contributes $\\tau\\eta^2\\sigma^2$ to this squared ' +
+    'distance. Apply the PL inequality, and sum with the weights $(1 - \\eta\\mu)^{-k}$. These weights vary by at ' +
+    'most a factor 2 over $\\tau$ steps, so the negative terms of the descent lemma absorb the contribution of the ' +
+    'delayed gradients.',
 
   tightness: { ratio: 1, on: noisy(1, 1) },
   mutants: {
@@ -42,9 +43,9 @@ export default theorem({
   testRanges: { T: '1..6', M: '1..4' },
 
   notes:
-    'z_m is the model that worker m last received, so after the first round every gradient has the delay M - ' +
-    '1. Dean et al. give no convergence theorem. This is the constant-step form of the delayed SGD analysis ' +
-    'of Stich and Karimireddy, with our constants. Step sizes of order 1/(M L) are necessary.',
+    'z_m is the model that worker m last received, so after the first round every gradient has the delay M - 1. Dean ' +
+    'et al. give no convergence theorem. This is the constant-step form of the delayed SGD analysis of Stich and ' +
+    'Karimireddy, with our constants. Step sizes of order 1/(M L) are necessary.',
   tier: 'core',
 });
 

@@ -25,9 +25,10 @@ export default theorem({
   },
 
   proofIdea:
-    'The elastic force does not increase a weighted sum of the squared distances of the workers and the center to ' +
-    'the minimizer. The gradient steps lower that sum as in SGD. The center is a moving average of the workers, so ' +
-    'convexity bounds its gap by theirs.',
+    'The elastic step does not increase the Lyapunov function ' +
+    '$\\frac{1}{p}\\sum_i \\|x_i - x^*\\|^2 + \\frac{\\alpha}{\\beta}\\|x - x^*\\|^2$. As for SGD, the gradient ' +
+    'steps decrease it in expectation by $2\\eta$ times the mean gap of the workers, up to $\\eta^2\\sigma^2$. The ' +
+    'center $x$ is a moving average of the workers, so Jensen’s inequality bounds its gap by their gaps.',
   proof: {
     invariant:
       'mean_i |x_i - x*|^2 + alpha/beta*|x - x*|^2 + 2*eta/beta*gap + 2*eta*sum_{j<k} (f(x_j) - f*) <= (1 + alpha/beta)*D^2 + 2*eta/beta*Delta + k*eta^2*sigma2',
@@ -53,7 +54,7 @@ export default theorem({
   examples: noiseless(),
   testRanges: { T: '1..10', p: '1..3' },
 
-  notes: 'The bound is ours, and shows no gain from several workers.',
+  notes: 'The bound is ours, and shows no speedup in the number of workers.',
   tier: 'core',
 });
 

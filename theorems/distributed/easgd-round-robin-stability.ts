@@ -52,8 +52,9 @@ export default theorem({
   source: 'zhang2015',
 
   proofIdea:
-    'A turn is a symmetric map of one worker and the center, and leaves the others alone. Up to the limit its ' +
-    'eigenvalues lie in $[-1, 1]$, so no product of turns stretches anything.',
+    'Each update is a symmetric linear map of one worker and the center, and leaves the other workers unchanged. ' +
+    'Under the condition on $\\alpha$, its eigenvalues lie in $[-1, 1]$. So every product of these maps is ' +
+    'nonexpansive.',
 
   examples: [scalarQuadratic(3, 1, 0.999), scalarQuadratic(3, 1, 1.003), scalarQuadratic(3, 1, 0.9)],
   testRanges: { p: '1..9', alpha: '[0.01*limit, 2*limit]' },

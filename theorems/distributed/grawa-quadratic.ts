@@ -50,16 +50,17 @@ export default theorem({
   source: 'dimlioglu2024, for the method',
 
   proofIdea:
-    'On a quadratic the gradient at a mean is the mean of the gradients. With these weights all terms are equally ' +
-    'long, so the center’s is at most their harmonic mean, and so at most their root mean square. A step keeps at ' +
-    'most $1 - \\alpha - \\eta\\mu$ of a worker’s gradient, and adds $\\alpha$ times the center’s. So their mean ' +
-    'square shrinks by $(1 - \\eta\\mu)^2$, and noise adds $\\eta^2L^2\\sigma^2$.',
+    'On a quadratic the gradient is affine, so the gradient at the center is the weighted mean of the gradients of ' +
+    'the workers. By the triangle inequality, its norm is at most the harmonic mean of their norms, and hence at ' +
+    'most their root mean square. Without noise, a step gives ' +
+    '$\\|\\nabla f(x_i^+)\\| \\le (1 - \\alpha - \\eta\\mu)\\|\\nabla f(x_i)\\| + \\alpha\\|\\nabla f(x)\\|$. So the ' +
+    'mean squared gradient contracts by $(1 - \\eta\\mu)^2$, and the noise adds $\\eta^2L^2\\sigma^2$.',
 
   testRanges: { T: '1..3', p: '1..3', alpha: '[0, 0.9]', eta: '[0.01*(1 - alpha)/L, 0.99*(1 - alpha)/L]' },
 
   notes:
-    'The center weights each worker by the inverse norm of its exact gradient. The method is from the source; ' +
-    'the bound is ours, and shows no gain from several workers.',
+    'The center weights each worker by the inverse norm of its exact gradient. The method is from the source; the ' +
+    'bound is ours, and shows no speedup in the number of workers.',
   tier: 'core',
 });
 

@@ -53,10 +53,10 @@ export default theorem({
   source: ['teng2019', 'he2024, for two leaders'],
 
   proofIdea:
-    'Insert the step into the descent lemma. By strong convexity, the directional derivative toward the leader is ' +
-    'at most $f(z) - f(x)$ minus a squared distance, which absorbs the square of the pull. So a step multiplies the ' +
-    'gap by $q$, and adds $\\eta\\lambda$ times the gap of the leader and $\\eta^2L\\sigma^2/2$. Sum the geometric ' +
-    'series.',
+    'Insert the step into the descent lemma. Strong convexity gives ' +
+    '$\\langle\\nabla f(x), z - x\\rangle \\le f(z) - f(x) - \\mu\\|z - x\\|^2/2$, whose last term absorbs the ' +
+    'quadratic term of the pull. So a step multiplies the gap by $q$, and adds $\\eta\\lambda$ times the gap of the ' +
+    'leader and $\\eta^2L\\sigma^2/2$. Sum the geometric series.',
 
   without: {
     lambda: {

@@ -80,9 +80,10 @@ export default theorem({
   source: ['koloskova2020', 'yu2019'],
 
   proofIdea:
-    'The mean model takes steps of SGD, with an error of $L$ times the distance of the workers from it. Noise and ' +
-    'different data add to that distance, and each local step stretches it by at most $1 + \\eta L$. A round sets ' +
-    'it to 0.',
+    'The average iterate takes SGD steps whose bias is at most $L$ times the client drift, the root mean square ' +
+    'distance of the workers from their average. Each local step multiplies the drift by at most $1 + \\eta L$, and ' +
+    'adds terms from the noise and the heterogeneity. Averaging resets the drift to 0, so Gronwall’s inequality ' +
+    'bounds it within a round. Insert this bound into the descent lemma.',
 
   examples: on(bowls(3, [1, -1]), noiseless(), { eta: '0.1/L', H: 2, T: 40 }),
   testRanges: { T: '1..20', H: '1..8' },

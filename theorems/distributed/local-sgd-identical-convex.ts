@@ -101,8 +101,8 @@ export default theorem({
 
   proofIdea:
     'The average iterate takes SGD steps with the variance $\\sigma^2/M$, up to an error of $L$ times the mean ' +
-    'squared distance of the workers from it. Short gradient steps on a convex loss are nonexpansive. So only the ' +
-    'noise since the last synchronization separates the workers.',
+    'squared distance of the workers from it. For these step sizes, a gradient step on a smooth convex loss is ' +
+    'nonexpansive. So only the noise since the last synchronization separates the workers.',
 
   without: {
     convex: {
@@ -118,8 +118,8 @@ export default theorem({
   testRanges: { T: '1..20', H: '1..8', M: '1..4' },
 
   notes:
-    'Local steps cost only a term of second order in the step size. So H of order sqrt(T)/M^(3/2) keeps the ' +
-    'rate O(1/sqrt(M T)) of mini-batch SGD.',
+    'Local steps add only a term of second order in the step size. So H of order sqrt(T)/M^(3/2) keeps the rate ' +
+    'O(1/sqrt(M T)) of mini-batch SGD.',
   tier: 'core',
 });
 

@@ -22,8 +22,9 @@ export default theorem({
   },
 
   proofIdea:
-    'Within a round, noise separates the workers by $O(\\eta\\sigma\\sqrt{H})$. Their mean therefore follows ' +
-    'mini-batch SGD with a small bias, and the PL inequality turns its descent into a contraction.',
+    'Within a round, the noise separates the workers by $O(\\eta\\sigma\\sqrt{H})$. By smoothness, their average ' +
+    'takes mini-batch SGD steps whose bias is at most $L$ times this distance. The descent lemma and the PL ' +
+    'inequality then give the contraction factor $1 - \\eta\\mu$.',
   proof: {
     assuming: ['mu <= L'],
     each: ['mod(k, H)'],

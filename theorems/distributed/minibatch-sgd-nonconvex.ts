@@ -13,7 +13,7 @@ export default theorem({
   // The source allows any M and b. The checked proof treats each value separately, so it needs finite ranges.
   parameters: { M: '1..inf', b: '1..inf' },
   where: ['0 < eta < 2/L', 'noise = eta*L*sigma2/(M*b)'],
-  symbols: { M: 'number of workers', b: 'samples of each worker' },
+  symbols: { M: 'number of workers', b: 'batch size of each worker' },
   claim: 'E[meanGradSquared] <= (2*Delta/(eta*k) + noise)/(2 - eta*L) when k >= 1',
 
   source: ['ghadimi2013, Theorem 2.1', 'dekel2012'],
