@@ -41,10 +41,10 @@ export default theorem({
   computation: twoRuns,
   parameters: { g: '[2, 30]', gamma: 'g*L', h: '[0.01, 1]', eta: 'h/gamma' },
   symbols: {
-    gamma: '$\\gamma$ curvature of the saddle downwards [F/X^2]',
-    g: 'the same in units of L',
-    h: 'step size times it',
-    others: 'its other curvatures, times the step size',
+    gamma: '$\\gamma$ magnitude of the negative curvature at the saddle point [F/X^2]',
+    g: 'magnitude of the negative curvature in units of L',
+    h: 'step size times the magnitude of the negative curvature',
+    others: 'other eigenvalues of the Hessian at the saddle point, times the step size',
     apart: '$\\|x_k - y_k\\|$ distance of the two runs [X]',
     shift: '$\\|x_0 - y_0\\|$ distance of the initial points [X]',
   },
@@ -91,16 +91,18 @@ export default theorem({
   source: 'lee2016',
 
   proofIdea:
-    'Split the difference of the runs into its part $u$ along the negative curvatures, and the rest $v$. A step ' +
-    'stretches $u$ by $1 + \\eta\\gamma$ and does not stretch $v$, up to an error of $\\eta L$ times the ' +
-    'difference. So $\\|u\\| \\ge \\|v\\|$ stays true, and the error is at most $\\sqrt{2}\\,\\eta L\\|u\\|$.',
+    'Decompose the difference of the two runs into its component $u$ in the negative eigenspace of $H$, and the ' +
+    'orthogonal component $v$. The map $I - \\eta H$ expands $u$ by at least $1 + \\eta\\gamma$, and is nonexpansive ' +
+    'on $v$. By smoothness, $f$ adds an error of at most $\\eta L\\|u + v\\|$. By induction $\\|u\\| \\ge \\|v\\|$, ' +
+    'so this error is at most $\\sqrt{2}\\,\\eta L\\|u\\|$.',
 
   testRanges: { T: '1..12' },
 
   notes:
-    'Close enough to a strict saddle, every twice continuously differentiable loss is its quadratic part plus a ' +
-    'function f of little curvature L. If no curvature of the saddle is above 2/eta, two runs that start on a line ' +
-    'down it part at an exponential pace. So the starts that stay there have measure zero; for this the source ' +
-    'cites the stable manifold theorem. So have those that get there later, if steps are short enough to be ' +
-    'diffeomorphisms, which is not claimed here.',
+    'Near a strict saddle point, every twice continuously differentiable loss is its quadratic part plus a function ' +
+    'f with a small smoothness constant L. If no eigenvalue of the Hessian exceeds 2/eta, two runs whose initial ' +
+    'points differ along a direction of negative curvature separate exponentially. So the initial points whose ' +
+    'iterates stay near the saddle point have measure zero; for this the source cites the stable manifold theorem. ' +
+    'If the step size is so small that a step is a diffeomorphism, the same holds for the initial points whose ' +
+    'iterates arrive there later. This extension is not claimed here.',
 });

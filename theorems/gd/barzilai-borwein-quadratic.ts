@@ -27,7 +27,7 @@ export default theorem({
     d: 'dimension',
     k: 'number of steps',
     a: 'eigenvalues of the Hessian',
-    h: 'the eigenvalues in increasing order',
+    h: 'eigenvalues of the Hessian in increasing order',
     z: 'initial point',
     x: 'iterates',
     g: 'gradient',
@@ -66,10 +66,11 @@ export default theorem({
   source: ['li2021', 'barzilai1988', 'dai2002'],
 
   proofIdea:
-    'Every step size lies between $1/h_d$ and $1/h_1$. If direction $i$ outweighed all flatter ones a step before, ' +
-    'the step is at most $2/(h_1 + h_i)$, and shrinks it by $1 - 1/\\kappa$. Otherwise it was smaller than they ' +
-    'were, and two steps stretch it by at most $(\\kappa - 1)^2$. By induction each direction costs a factor ' +
-    '$\\sqrt{1 + \\kappa^4}$ at most.',
+    'Every step size is an inverse Rayleigh quotient, so it lies between $1/h_d$ and $1/h_1$. If the previous ' +
+    'gradient satisfies $g_i^2 \\ge \\sum_{j<i} g_j^2$, the step size is at most $2/(h_1 + h_i)$, and component $i$ ' +
+    'contracts by $1 - 1/\\kappa$. Otherwise the components $j < i$ bound component $i$, which two steps multiply by ' +
+    'at most $(\\kappa - 1)^2$. By induction on $i$, each component increases the constant by a factor of at most ' +
+    '$\\sqrt{1 + \\kappa^4}$.',
 
   without: {
     'a quadratic': {

@@ -17,7 +17,10 @@ export default theorem({
   method: gradientDescent,
   parameters: { h: '(0, 2)', eta: 'h/L' },
   where: { short: '1/(2*k*h + 1)', long: '(1 - h)^(2*k)' },
-  symbols: { short: 'what steps leave that are too short', long: 'what steps leave that are too long' },
+  symbols: {
+    short: 'worst-case factor for small step sizes, attained by a Huber function',
+    long: 'worst-case factor for large step sizes, attained by a quadratic',
+  },
   claims: {
     exact: {
       claim: 'gap <= L*D^2/2 * max(short, long)',
@@ -65,9 +68,9 @@ export default theorem({
   source: ['drori2014', 'taylor2017', 'kim2024', 'rotaru2024'],
 
   proofIdea:
-    'On a quadratic of curvature $L$ each step leaves $(1 - h)^2$ of the gap. On a Huber function the run stays on ' +
-    'the linear piece, and leaves a gap of $LD^2/(4kh + 2)$. That nothing is worse takes a long weighted sum of the ' +
-    'inequalities between all points.',
+    'On a quadratic of curvature $L$, each step multiplies the gap by $(1 - h)^2$. On a Huber function, the iterates ' +
+    'stay in the linear part, and the final gap is $LD^2/(4kh + 2)$. The matching upper bound is a weighted sum of ' +
+    'the interpolation inequalities between all pairs of points, as in performance estimation.',
 
   without: {
     convex: {
