@@ -89,8 +89,8 @@ export default theorem({
 
   proofIdea:
     'Apply a PAC-Bayes bound to a Gaussian posterior centered at $w$. A union bound over the variance of the prior ' +
-    'makes the KL divergence logarithmic in $\\|w\\|$. The noise rarely leaves the ball of radius $\\rho$, in which ' +
-    'the training error is at most its maximum.',
+    'makes the KL divergence logarithmic in $\\|w\\|$. By Gaussian concentration, the noise lies with high ' +
+    'probability in the ball of radius $\\rho$, in which the training error is at most its maximum.',
 
   testRanges: { n: '200..2000', k: '1..200', rho: '[0.01, 10]', delta: '{0.1, 0.05}' },
 

@@ -51,8 +51,9 @@ export default theorem({
   provenance: { published: 'anthony1999' },
 
   proofIdea:
-    'Replace the risk by the error on a second sample. On both samples the class has only $(2en/d)^d$ labellings. ' +
-    'Use Hoeffding’s inequality for each, and add up.',
+    'By symmetrization, replace the risk by the error on a second, independent sample. By the Sauer-Shelah lemma, ' +
+    'the class has at most $(2en/d)^d$ labelings of the two samples. Apply Hoeffding’s inequality to each labeling, ' +
+    'and take a union bound.',
 
   mutants: { '(d*log(2*exp(1)*n/d) + log(4/delta))/(2*n)': 'claims the rate O(log(n)/n) of the realizable case' },
   without: {
@@ -64,6 +65,7 @@ export default theorem({
   examples: on(sample({}), { n: 300, d: 2, delta: 0.2 }),
   testRanges: { n: '100..300', delta: '{0.2, 0.1}', d: '1..4' },
 
-  notes: 'Tested on unions of intervals. For thresholds without label noise, generalization/dkw-inequality is sharper.',
+  notes:
+    'The tests use unions of intervals. For thresholds without label noise, generalization/dkw-inequality is sharper.',
   tier: 'core',
 });
