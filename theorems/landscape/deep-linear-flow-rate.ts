@@ -92,9 +92,9 @@ export default theorem({
   },
 
   proofIdea:
-    'Gradient flow keeps the layers balanced. The loss then decreases at a rate of at least $2N$ times the smallest ' +
-    'singular value of their product to the power $2 - 2/N$. Since the loss decreases, the product never moves ' +
-    'further from the target than it starts. So its smallest singular value stays above $c$.',
+    'Gradient flow preserves the balancedness of the layers. For their product $W$, the loss therefore satisfies ' +
+    "$\\ell' \\le -2N\\sigma_{\\min}(W)^{2 - 2/N}\\ell$. Since the loss decreases, the distance of $W$ from the " +
+    'target never exceeds its initial value. By Weyl’s inequality, $\\sigma_{\\min}(W) \\ge c$.',
 
   tightness: { ratio: 0.9, on: identityTarget(3, 0.99) },
   mutants: {

@@ -55,7 +55,8 @@ export default theorem({
   },
 
   notes:
-    'The source has any depth N, and this file has N = 3. A critical point has no error, so it is a global minimizer.',
+    'The source has any depth N, and this file has N = 3. The error vanishes at a critical point, so it is a global ' +
+    'minimizer.',
 });
 
 function scalarLayers(a: number) {

@@ -44,7 +44,7 @@ export default theorem({
     a: 'any output weights',
     c: 'any bias of the output',
     p: 'predictions of the perturbed network',
-    x: 'first entries of the inputs',
+    x: 'first coordinates of the inputs',
     s: 'sorted first coordinates',
     delta: '$\\delta$ smallest distance between two first coordinates',
     q: 'tent function with its peak at s_j',
@@ -85,10 +85,11 @@ export default theorem({
   source: 'yun2019, Theorem 1',
 
   proofIdea:
-    'Nearby all units stay on, so the network is affine, and no affine fit is better. But the slope of ' +
-    '$\\sum_i e_i\\max(x_i - t, 0)$ in $t$ jumps by $e_i$ at $x_i$, so at some input this sum is at least ' +
-    '$\\delta\\|e\\|_\\infty/4$ in size. A kink there, less its chord, is a tent of height at most $(s_n - s_1)/4$. ' +
-    'Fitting it gains the square of that sum over the squared norm of the tent.',
+    'Near the affine fit all units stay active, so the network is affine on the data, and its loss is at least that ' +
+    'of the least-squares fit. The slope of $\\phi(t) = \\sum_i e_i\\max(x_i - t, 0)$ jumps by $e_i$ at $x_i$, so ' +
+    '$|\\phi(t)| \\ge \\delta\\|e\\|_\\infty/4$ at some input $t$. Subtracting its chord from the ReLU with the kink ' +
+    'at $t$ gives a tent function of height at most $(s_n - s_1)/4$. Adding the best multiple of this tent function ' +
+    'decreases the loss by $\\phi(t)^2$ divided by its squared norm.',
 
   testRanges: {
     m: '2..4',

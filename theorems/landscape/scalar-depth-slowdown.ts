@@ -20,8 +20,9 @@ export default theorem({
   },
 
   proofIdea:
-    'While no weight exceeds 1 in size, a step $\\eta \\le 1$ adds at most $\\eta y M^{d - 1}$ to the largest size ' +
-    '$M$. By convexity that lowers $M^{2 - d}$ by at most $\\eta y(d - 2)$.',
+    'Let $M \\le 1$ be the largest absolute weight. A step with $\\eta \\le 1$ gives ' +
+    '$M^+ \\le M + \\eta y M^{d - 1}$. The function $M^{2 - d}$ is convex, so it decreases by at most ' +
+    '$\\eta y(d - 2)$ per step.',
 
   tightness: { ratio: 0.95, on: on({ y: 1, x0: tabulate(8, () => 0.6), eta: 0.1 }) },
   mutants: {

@@ -49,8 +49,8 @@ export default theorem({
   source: 'kawaguchi2016, Corollary 2.4',
 
   proofIdea:
-    'The loss decreases by $\\langle Y, ABC\\rangle - \\|ABC\\|_F^2/2$, which is at most the product of the norms ' +
-    'of $Y$ and of the three layers. A geometric mean is at most the root mean square.',
+    'The loss decreases by $\\langle Y, ABC\\rangle - \\|ABC\\|_F^2/2 \\le \\|Y\\|_2\\|A\\|_F\\|B\\|_F\\|C\\|_F$. ' +
+    'Apply the inequality of arithmetic and geometric means to the squared norms of the three layers.',
 
   testRanges: { d: '1..3', A: '[-1, 1]^(d x d)', B: '[-1, 1]^(d x d)', C: '[-1, 1]^(d x d)', Y: '[-2, 2]^(d x d)' },
 

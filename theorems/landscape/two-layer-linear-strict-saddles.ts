@@ -70,11 +70,11 @@ export default theorem({
     '$BA$ has $p$ of the singular values of $Y$: let $b$ be the least of them, and $a$ the largest of the others.',
   computation: saddle,
   symbols: {
-    r: 'hidden units',
-    p: 'rank of the product: how many singular values are learned',
+    r: 'number of hidden units',
+    p: 'rank of the product, which is the number of learned singular values',
     a: 'largest singular value of the target that is not learned',
     b: 'smallest singular value that is learned',
-    N: 'the larger spectral norm of the two layers',
+    N: 'larger of the spectral norms of the two layers',
     lowest: '$\\lambda_{\\min}$ smallest eigenvalue of the Hessian',
   },
   claims: {
@@ -118,16 +118,15 @@ export default theorem({
   source: ['baldi1989', 'kawaguchi2016'],
 
   proofIdea:
-    'Turn the hidden direction that has learned $b$, in both layers, towards the singular vectors of $a$. That has ' +
-    'the second derivative $-2b(a - b)$, along a move of squared norm at most $2N^2$. If $p < r$, take a hidden ' +
-    'direction that $B$ ignores instead. In its two weights for $a$ the Hessian has $-a$ off the diagonal, and 0 ' +
-    'and at most $N^2$ on it.',
+    'In both layers, rotate the hidden direction of the singular value $b$ toward the singular vectors of $a$. The ' +
+    'second derivative along this perturbation is $-2b(a - b)$, and its squared norm is at most $2N^2$. If $p < r$, ' +
+    'perturb instead a hidden direction in the kernel of $B$ along the singular vectors of $a$. On these two ' +
+    'coordinates, the Hessian has the off-diagonal entry $-a$, and the diagonal entries 0 and at most $N^2$.',
 
   notes:
-    'The inputs are whitened and the target is invertible. At a critical point the product keeps some ' +
-    'singular values of the target. If it lacks one, it is a global minimum only if it has full rank r and a ' +
-    '<= b; the two claims cover all other cases. The sources show that the eigenvalue is negative, and the ' +
-    'explicit bounds are ours.',
+    'The inputs are whitened and the target is invertible. At a critical point the product keeps some singular ' +
+    'values of the target. If it lacks one, it is a global minimum only if it has full rank r and a <= b; the two ' +
+    'claims cover all other cases. The sources show that the eigenvalue is negative, and the explicit bounds are ours.',
   tier: 'core',
 });
 
