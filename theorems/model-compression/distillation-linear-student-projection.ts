@@ -46,7 +46,7 @@ export default theorem({
     Z: 'sampled inputs',
     u: 'limit of a student that is trained on the sample',
     beta: '$\\beta$ any angle',
-    p: 'probability that an input has at least this angle to the line of the teacher',
+    p: 'probability that the angle between an input and the line of the teacher is at least a given value',
   },
   claims: {
     convergence: {
@@ -82,8 +82,8 @@ export default theorem({
 
   proofIdea:
     'From 0 the student stays in the span of the inputs, where only the projection of the teacher reproduces the ' +
-    'soft labels. No step increases the distance to that projection, so no logit exceeds $2\\|v\\|$. In this region ' +
-    'the curvature is between $\\mu/(4\\cosh^2 \\|v\\|)$ and $1/4$.',
+    'soft labels. No step increases the distance to that projection, so no logit exceeds $2\\|v\\|$. In this region, ' +
+    'the Hessian on the span has eigenvalues between $\\mu/(4\\cosh^2 \\|v\\|)$ and $1/4$.',
 
   testRanges: { n: '1..4', d: '2..4', U: '[-1, 1]^(n x d)', v: '[-1, 1]^d', k: '0..40', m: '1..3' },
 

@@ -41,7 +41,7 @@ export default theorem({
   symbols: {
     eps: '$\\epsilon$ accuracy [1]',
     m: 'count of the numbers that are fixed instead of random',
-    needed: '$N$ numbers needed until their subset sums are within eps of every target',
+    needed: '$N$ smallest sample size whose subset sums are within eps of every target',
   },
   claims: {
     sufficient: {
@@ -76,15 +76,17 @@ export default theorem({
   source: ['lueker1998', 'pensia2020'],
 
   proofIdea:
-    'Let $v$ be the fraction of the targets within $\\epsilon/2$ of a sum. A new number reaches each of the others ' +
-    'with probability at least $v/2$, and at most doubles $v$ if only these are moved. So the odds $(1 - v)/v$, at ' +
-    'first below $1/\\epsilon$, shrink by $3/4$ on average. A target that is missed by $\\epsilon$ keeps them above ' +
-    '$\\epsilon/2$, and Markov’s inequality bounds that probability.',
+    'Let $v$ be the fraction of the targets within $\\epsilon/2$ of a subset sum. A new number covers each other ' +
+    'target with probability at least $v/2$, and we count at most $v$ of new coverage. So the odds $(1 - v)/v$, ' +
+    'initially below $1/\\epsilon$, contract by $3/4$ in expectation. If a target is missed by $\\epsilon$, the odds ' +
+    'exceed $\\epsilon/2$, and Markov’s inequality bounds the probability of this event.',
 
   examples: allRandom(),
   testRanges: { eps: '[0.01, 0.25]', delta: '{0.2, 0.1, 0.05}' },
 
-  notes: 'The sources leave the constant of the logarithm open. The one here is about three times what the tests need.',
+  notes:
+    'The sources do not specify the constant of the logarithm. Our constant is about three times the one that ' +
+    'suffices in the tests.',
   tier: 'core',
 });
 

@@ -23,10 +23,10 @@ export default theorem({
   symbols: {
     k: 'number of layers',
     d: 'largest width; narrower layers are padded with zeros',
-    x: 'the input',
+    x: 'input',
     W: 'matrices of the layers',
     U: 'perturbations of the matrices',
-    phi: '$\\phi$ ReLU',
+    phi: '$\\phi$ ReLU activation',
     y: 'outputs of the layers',
     z: 'outputs of the perturbed layers',
   },

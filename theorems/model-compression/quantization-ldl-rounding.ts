@@ -125,8 +125,9 @@ export default theorem({
   source: 'chee2023, Theorem 1 and Lemma 3',
 
   proofIdea:
-    'Each weight is rounded after the earlier errors have been added to it. So $(U + I)^T$ times the total error is ' +
-    'the vector of the single rounding errors, each of which is at most $1/2$ in absolute value.',
+    'Each weight is rounded after the earlier errors have been added to it. So $e = (U + I)^\\top(w - q)$ is the ' +
+    'vector of the individual rounding errors, and $|e_j| \\le 1/2$. The squared error is ' +
+    '$e^\\top De \\le \\operatorname{tr}(D)/4$.',
 
   testRanges: { n: '1..4', w: '[-5, 5]^n', N: '2..4', c: '[0.01, 3]^n', A: '[-1, 1]^(n x n)' },
 

@@ -71,9 +71,9 @@ export default theorem({
   testRanges: { T: '1..6' },
 
   notes:
-    'The steps are x+ = Q(x - eta ∇f(x)), where Q rounds each weight up or down to the grid, at random and without bias. ' +
-    'Rounded to the nearest point, the weights stop wherever all steps are below q/2, ' +
-    'however far that is from the minimizer.',
+    'The steps are x+ = Q(x - eta ∇f(x)), where Q rounds each weight up or down to the grid, at random and without ' +
+    'bias. With rounding to nearest, the method stalls at any point where all coordinates of the step are below q/2, ' +
+    'however far it is from the minimizer.',
 });
 
 /** The function |x| from 1, with the grid spacing s*D and the step size c*D/G. */
