@@ -18,8 +18,9 @@ export default theorem({
   },
 
   proofIdea:
-    'The error is the best polynomial of the Hessian times the first error. A Chebyshev polynomial of degree $2k + 1$ ' +
-    'in the root of the curvature gives the bound.',
+    'The method minimizes $f$ over the Krylov subspace, so the gap is at most ' +
+    '$\\frac{D^2}{2}\\max_{0 \\le h \\le L} hP(h)^2$ for every polynomial $P$ of degree $k$ with $P(0) = 1$. Choose ' +
+    '$P$ such that $\\sqrt{h}\\,P(h)$ is a multiple of the Chebyshev polynomial of degree $2k + 1$ in $\\sqrt{h/L}$.',
 
   tightness: { ratio: 1, on: [extremal(1), extremal(3)] },
   mutants: { 'L*D^2/(2*(2*k + 2)^2)': 'has 2k + 2 in place of 2k + 1' },

@@ -18,9 +18,9 @@ export default theorem({
   parameters: { beta: '(0, 1)', h: '(0, 1]', alpha: 'h*(1 - beta)*(1 + 3*beta)/(L*(1 + 6*beta + 3*beta^2))' },
   where: { start: '2*Delta/(alpha*k)', noise: '((beta + 3*beta^2)/(2*(1 + beta)) + 1)*L*alpha*sigma2' },
   symbols: {
-    h: 'step size as a fraction of the largest admissible one',
+    h: 'step size as a fraction of the largest admissible step size',
     alpha: 'step size [X^2/F]',
-    start: 'term of the initial point',
+    start: 'initial gap term',
     noise: 'noise floor',
   },
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
@@ -28,9 +28,9 @@ export default theorem({
   source: 'liu2020momentum, Theorem 1',
 
   proofIdea:
-    'Add to the gap multiples of the squared last step and of its inner product with the gradient. By smoothness, ' +
-    'this potential falls in expectation by $\\alpha/2$ times the squared gradient, up to a multiple of the ' +
-    'variance. Add up over the steps.',
+    'The Lyapunov function is the gap plus multiples of $\\|x_k - x_{k-1}\\|^2$ and ' +
+    '$\\langle\\nabla f(x_k), x_k - x_{k-1}\\rangle$. By smoothness, it decreases in expectation by at least ' +
+    '$\\alpha\\|\\nabla f(x_k)\\|^2/2$, up to a multiple of the variance. Sum over the iterations.',
   proof: {
     invariant:
       'gap + beta/(1 - beta)*<∇f(x), x - x-> + L*beta*(1 + 5*beta + 2*beta^2)/(4*(1 + beta)*(1 - beta)^2)*|x - x-|^2 + alpha/2*sum_{j<k} |∇f(x_j)|^2 <= Delta + k*alpha/2*noise',
@@ -72,6 +72,6 @@ export default theorem({
   testRanges: { T: '1..12', beta: '{0.5, 0.1, 0.9}' },
 
   notes:
-    'Momentum as a moving average, m = beta m + (1 - beta) g and x = x - alpha m. The bound is the paper’s; steps may ' +
-    'be longer than there.',
+    'The momentum is a moving average: m+ = beta m + (1 - beta) g and x+ = x - alpha m+. The bound is that of the ' +
+    'source, but we allow larger step sizes.',
 });

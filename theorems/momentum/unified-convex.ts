@@ -18,11 +18,11 @@ export default theorem({
   },
   when: 'D > 0',
   symbols: {
-    s: 'interpolation between the momentum methods',
+    s: 'parameter that interpolates between the momentum methods',
     c: 'normalized step size',
     alpha: 'step size [X^2/F]',
-    start: 'term of the initial point',
-    noise: 'term of the step size',
+    start: 'initial error term',
+    noise: 'step size term',
   },
   claim: 'E[meanGap] <= start + noise when k >= 1',
 
@@ -30,9 +30,9 @@ export default theorem({
   provenance: { published: 'yang2016' },
 
   proofIdea:
-    'Follow the point to which momentum would still carry the run: it takes plain steps of SGD, $1/(1 - \\beta)$ ' +
-    'times as long. Expand its squared distance to the minimizer. By convexity, what it is ahead adds differences ' +
-    'of the loss, which telescope.',
+    'The auxiliary sequence $z = x + \\frac{\\beta}{1 - \\beta}(x - y)$ takes plain SGD steps of size ' +
+    '$\\alpha/(1 - \\beta)$, with the gradients at $x$. Expand $\\|z - x^*\\|^2$. By convexity, the offset $z - x$ ' +
+    'contributes differences $f(x_k) - f(x_{k-1})$, which telescope, and a term of order $s\\alpha G^2$.',
   proof: {
     from: 1,
     history: 1,

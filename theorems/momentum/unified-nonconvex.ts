@@ -18,10 +18,10 @@ export default theorem({
     'noise = alpha*L*(beta^2*((1 - beta)*s - 1)^2*(G^2 + sigma2) + (1 - beta)^2*sigma2)/(1 - beta)^3',
   ],
   symbols: {
-    s: 'interpolation between the momentum methods',
+    s: 'parameter that interpolates between the momentum methods',
     alpha: 'step size [X^2/F]',
-    start: 'term of the initial gap',
-    noise: 'term of the noise and the momentum',
+    start: 'initial gap term',
+    noise: 'noise and momentum term',
   },
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
 
