@@ -22,7 +22,7 @@ export default theorem({
     mu: '$\\mu$ batch mean',
     s: '$\\sigma$ batch standard deviation',
     z: 'normalized outputs',
-    g: 'gradient of the loss in the normalized outputs',
+    g: 'gradient of the loss with respect to the normalized outputs',
     f: 'linearized loss',
   },
   claims: {

@@ -47,7 +47,7 @@ export default theorem({
   computation: jacobian,
   parameters: { n: '2..inf', N: '1..inf', p: '(0, 1]' },
   symbols: {
-    n: 'units in a layer',
+    n: 'width of a layer',
     N: 'number of layers',
     p: 'probability that a unit is active',
     spread: '$\\frac{1}{n} \\sum_i (\\sigma_i^2 - 1)^2$ spread of the squared singular values of the Jacobian around 1',
@@ -94,10 +94,10 @@ export default theorem({
   source: ['pennington2017', 'saxe2014, for linear units'],
 
   proofIdea:
-    'Let $A = JJ^T$ for the Jacobian $J$, whose trace has the mean $n$. Follow the means $a$ of ' +
-    '$\\operatorname{tr}(A^2)$ and $b$ of $(\\operatorname{tr} A)^2$. After a rotation the squares on the diagonal ' +
-    'add up to $(2a + b)/(n + 2)$ on average, and the units add $(1 - p)/p$ times that to both. So $b - a$ stays, ' +
-    'and $2a + b$ grows geometrically.',
+    'Let $A = JJ^\\top$ for the Jacobian $J$, so that $\\mathbb{E}\\operatorname{tr} A = n$, and let ' +
+    '$a = \\mathbb{E}\\operatorname{tr}(A^2)$ and $b = \\mathbb{E}(\\operatorname{tr} A)^2$. After a Haar rotation, ' +
+    'the squared diagonal entries of $A$ have the expected sum $(2a + b)/(n + 2)$. The Bernoulli mask adds ' +
+    '$(1 - p)/p$ times this sum to both $a$ and $b$. So $b - a$ is constant, and $2a + b$ grows geometrically.',
 
   examples: [widthTwoNetwork(2, 0.5), widthTwoNetwork(3, 1)],
   testRanges: { n: '2..4', N: '1..3', p: '{0.5, 0.7, 0.9, 1}' },

@@ -27,7 +27,7 @@ export default theorem({
     alpha: 'scale of a branch',
     s: 'slope of the leaky ReLU on negative inputs',
     h: 'activations',
-    J: 'Jacobian of the activations in the input',
+    J: 'Jacobian of the activations with respect to the input',
   },
   claims: {
     upper: {
@@ -53,9 +53,9 @@ export default theorem({
   source: 'marion2025, Propositions 3 and 8',
 
   proofIdea:
-    'A branch has mean 0 given its input, so the mixed terms vanish. Its squared slopes lie between $1/2$ and $1$, ' +
-    'so each block multiplies the expected squared norm by a factor between $1 + \\alpha^2/2$ and $1 + \\alpha^2$. ' +
-    'Markov’s inequality gives the claim on the activations.',
+    'A branch has mean 0 given its input, so the cross terms vanish. The squared derivative of the activation lies ' +
+    'between $1/2$ and $1$, so each block multiplies the expected squared norm by a factor between $1 + \\alpha^2/2$ ' +
+    'and $1 + \\alpha^2$. Markov’s inequality gives the claim on the activations.',
 
   testRanges: { d: '1..2', N: '1..2', alpha: '[0.05, 2]', x: '[-1, 1]^d', delta: '{0.5, 0.25}' },
 

@@ -46,7 +46,7 @@ export default theorem({
     chi: '$\\chi$ sigma_w^2 times the mean squared derivative of the activation',
     kappa:
       '$\\kappa$ sigma_w^2 times the mean squared second derivative of the activation, times the variance of its input [1]',
-    S: '$\\sum_{j<k} \\chi^j$ a geometric sum',
+    S: '$\\sum_{j<k} \\chi^j$ geometric sum of the powers of chi',
   },
   claims: {
     order: {
@@ -73,10 +73,10 @@ export default theorem({
   source: ['schoenholz2017, Section 3', 'poole2016'],
 
   proofIdea:
-    'By Mehler’s formula a layer maps the correlation by a power series without negative coefficients, which at 1 ' +
-    'has the value 1, the slope $\\chi$ and the curvature $\\kappa$. So it is the generating function of a ' +
-    'branching process, and $d_k$ a survival probability. Convexity gives $d^+ \\le \\chi d$, and the second moment ' +
-    'gives $1/d^+ \\le 1/(\\chi d) + \\kappa/\\chi^2$.',
+    'By Mehler’s formula, the correlation map of a layer is a power series $\\phi$ with nonnegative coefficients, ' +
+    "$\\phi(1) = 1$, $\\phi'(1) = \\chi$ and $\\phi''(1) = \\kappa$. So $\\phi$ is the generating function of a " +
+    'branching process, and $d_k$ is a survival probability. Convexity gives $d^+ \\le \\chi d$, and the ' +
+    'second-moment inequality gives $1/d^+ \\le 1/(\\chi d) + \\kappa/\\chi^2$.',
 
   notes:
     'In the ordered phase both bounds have the depth scale -1/log(chi) of the source; they hold at every ' +

@@ -66,10 +66,10 @@ export default theorem({
   source: 'arora2019',
 
   proofIdea:
-    'The gradient is orthogonal to the weights, so a step adds its own square to their squared norm. Below ' +
-    '$\\eta L$ that norm may jump, but by $\\eta^2L^2/\\|x\\|^2$ at most. Above it steps descend, and add at most ' +
-    '$2\\eta$ times the decrease of the loss, whose range is below $\\pi^2L/4$. So the squared steps have a bounded ' +
-    'sum.',
+    'By scale invariance the gradient is orthogonal to the weights, so ' +
+    '$\\|x^+\\|^2 = \\|x\\|^2 + \\eta^2\\|\\nabla f(x)\\|^2$. While $\\|x\\|^2 < \\eta L$, a step increases ' +
+    '$\\|x\\|^2$ by at most $\\eta^2L^2/\\|x\\|^2$. Afterward the descent lemma applies, and the increase is at most ' +
+    '$2\\eta(f(x) - f(x^+))$. Since $f$ varies by at most $\\pi^2L/4$, the squared gradient norms have a bounded sum.',
 
   without: {
     'weights that may grow': {

@@ -11,7 +11,7 @@ export default theorem({
   method: ['i ~ 1..n', 'x+ = x - eta*∇f_i(x)'],
   where: ['eta > 0', 'c > 0'],
   symbols: {
-    spread: '$M$ largest loss [F]',
+    spread: '$M$ largest value of the loss [F]',
     size: '$r$ initial norm of the weights [X]',
     c: 'any positive factor',
   },

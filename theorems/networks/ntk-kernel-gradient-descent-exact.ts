@@ -30,12 +30,12 @@ export default theorem({
   symbols: {
     y: 'labels',
     K: 'kernel matrix',
-    lambda: '$\\lambda$ its eigenvalues',
-    v: 'its eigenvectors, the rows of any rotation',
-    S: 'any matrix',
+    lambda: '$\\lambda$ eigenvalues of the kernel matrix',
+    v: 'orthogonal matrix whose rows are the eigenvectors of the kernel matrix',
+    S: 'arbitrary matrix that parametrizes the eigenvectors',
     p: 'predictions after t steps',
     eta: 'step size',
-    k: 'steps',
+    k: 'number of steps',
   },
   claim: '|y - p_k|^2 = sum_i (1 - eta*lambda_i)^(2*k)*<v_i, y>^2',
   scale: '1',
@@ -44,8 +44,9 @@ export default theorem({
   provenance: { derived: 'Each step multiplies the residual y - p by I - eta K. Expand it in the eigenvectors of K.' },
 
   proofIdea:
-    'A step multiplies the errors by $I - \\eta K$. Along an eigenvector that is a number. Add up the squares of ' +
-    'these parts.',
+    'Each step multiplies the residual $y - p$ by $I - \\eta K$, and hence its component along $v_i$ by ' +
+    '$1 - \\eta\\lambda_i$. The eigenvectors are orthonormal, so the squared norm is the sum of the squared ' +
+    'components.',
 
   mutants: {
     'sum_i exp(-2*eta*lambda_i*k)*<v_i, y>^2': { counterexample: at, reason: 'gradient flow for steps' },
@@ -61,5 +62,6 @@ export default theorem({
   testRanges: { n: '1..4', lambda: '[0, 1]^n', S: '[-2, 2]^(n x n)', y: '[-2, 2]^n', eta: '(0, 2)', k: '1..10' },
 
   notes:
-    'A network that is linear in its weights, with the Jacobian J, has the tangent kernel K = J J^T. Labels that lie along large eigenvalues are learned first.',
+    'A network that is linear in its weights, with the Jacobian J, has the tangent kernel K = J J^T. The components ' +
+    'of the labels along eigenvectors with large eigenvalues are learned first.',
 });

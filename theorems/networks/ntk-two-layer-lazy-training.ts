@@ -42,7 +42,7 @@ export default theorem({
     r: 'inputs before normalization',
     x: 'inputs',
     y: 'labels',
-    m: 'hidden units',
+    m: 'number of hidden units',
     q: 'decimal logarithm of the number of copies of each unit',
     U: 'weights of the units with output sign +1',
     V: 'weights of the units with output sign -1',
@@ -84,9 +84,10 @@ export default theorem({
   source: 'du2019, Theorem 4.1',
 
   proofIdea:
-    'A step multiplies the errors by $I - \\eta K$, and $K$ is within $2n\\rho$ of the first kernel while no unit ' +
-    'has moved by more than $\\rho$. For $\\rho = \\lambda/(4n)$ half of its least eigenvalue is left. A unit moves ' +
-    'by at most $\\eta\\sqrt{n/m}\\,\\|e_k\\|$ in a step. At this width that geometric series stays below $\\rho$.',
+    'A step multiplies the residual by $I - \\eta K$, where $\\|K - H\\| \\le 2n\\rho$ as long as no unit has moved ' +
+    'by more than $\\rho$. For $\\rho = \\lambda/(4n)$, the residual therefore contracts by $1 - \\eta\\lambda/2$. A ' +
+    'unit moves by at most $\\eta\\sqrt{n/m}\\,\\|e_k\\|$ in a step. At this width the resulting geometric series ' +
+    'stays below $\\rho$, which completes the induction.',
 
   examples: twoExamples(),
   testRanges: {

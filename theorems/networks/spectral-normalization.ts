@@ -23,8 +23,8 @@ export default theorem({
   provenance: { published: 'miyato2018, equations (7) and (8)', versionRead: 'ICLR 2018' },
 
   proofIdea:
-    'A linear layer multiplies a distance by at most its spectral norm, and ReLU increases no distance. The ' +
-    'Lipschitz constant of a composition is at most the product of the constants.',
+    'A linear layer multiplies a distance by at most its spectral norm, and ReLU is nonexpansive. The Lipschitz ' +
+    'constant of a composition is at most the product of the constants.',
 
   tightness: { ratio: 1, on: rankOneLayers() },
   mutants: { '|x - y|/sqrt(d)': 'claims the constant of a layer with the largest singular value 1/sqrt(d)' },
