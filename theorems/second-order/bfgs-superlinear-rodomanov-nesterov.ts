@@ -28,15 +28,15 @@ export default theorem({
   symbols: {
     n: 'dimension',
     k: 'number of iterations',
-    A: 'the Hessian',
+    A: 'Hessian',
     a: 'eigenvalues of the Hessian',
     kappa: '$\\kappa$ condition number L/mu',
     z: 'initial point',
     x: 'iterates',
     s: 'steps',
     y: 'gradient differences',
-    v: 'direction in which the updates differ',
-    phi: '$\\phi$ 0 for DFP, 1 for BFGS',
+    v: 'direction in which the BFGS and DFP updates differ',
+    phi: '$\\phi$ parameter of the Broyden class: 0 for DFP, 1 for BFGS',
     H: 'estimates of the inverse Hessian',
     lambda: '$\\lambda$ Newton decrement',
   },
@@ -85,16 +85,15 @@ export default theorem({
   source: ['rodomanov2021', 'rodomanov2021new, the second bound'],
 
   proofIdea:
-    'The trace of the Hessian estimate, relative to the Hessian, starts below $n\\kappa$. Each update lowers it by ' +
-    'the square of the contraction factor of that step, so these squares have a bounded sum. The inequality of ' +
-    'arithmetic and geometric means then bounds their product.',
+    'For the Hessian estimate $B = H^{-1}$, the potential $\\operatorname{tr}(A^{-1}B)$ is initially at most ' +
+    '$n\\kappa$. Each BFGS update decreases it by at least $(\\lambda_{k+1}/\\lambda_k)^2$, so these squared ratios ' +
+    'have a bounded sum. The inequality of arithmetic and geometric means then bounds their product.',
 
   testRanges: { n: '2..4', k: '1..12', phi: '{1, 0, 0.5}', a: '[0.05, 1]^n', z: '[-3, 3]^n' },
 
   notes:
     'Without loss of generality the Hessian is diagonal, the minimizer is 0 and L = 1. The first bound is ' +
-    'informative after n kappa iterations, the second after O(n log(kappa)), and that for DFP after n ' +
-    'kappa^2.',
+    'informative after n kappa iterations, the second after O(n log(kappa)), and the bound for DFP after n kappa^2.',
   tier: 'core',
 });
 

@@ -78,10 +78,10 @@ export default theorem({
   source: ['martens2015, for the method', 'bernacchia2018, for short steps'],
 
   proofIdea:
-    'The Fisher block of a layer is exactly the Kronecker product of $C_l$ and $S_l$. So its step is ' +
-    '$-(h/N)B_l^{-1}RA_{l-1}^{-1}$, whatever the inputs. Together these make the product $A_N(I - hA_N^{-1}R/N)^N$. ' +
-    'Expand that power: its linear term removes $hR$, and the rest is at most $s(e^r - 1 - r) \\le sr^2$ for ' +
-    '$r = h\\|R\\|_2/s \\le 1$.',
+    'The Fisher block of layer $l$ is exactly the Kronecker product of $C_l$ and $S_l$. So the step of this layer is ' +
+    '$-(h/N)B_l^{-1}RA_{l-1}^{-1}$, for any inputs. The product of the updated layers telescopes to ' +
+    '$A_N(I - hA_N^{-1}R/N)^N$. In its binomial expansion, the linear term is $-hR$, and the remainder is at most ' +
+    '$s(e^r - 1 - r) \\le sr^2$ for $r = h\\|R\\|_2/s \\le 1$.',
 
   without: {
     'the factor of the inputs': {

@@ -29,21 +29,21 @@ export default theorem({
     'd_{t+1}': '-A*u_{t+1} + |A*u_{t+1}|^2/|A*u_t|^2*d_t',
   },
   symbols: {
-    m: 'pairs remembered',
-    A: 'the Hessian',
-    a: 'its eigenvalues',
-    e: 'gaps between them',
+    m: 'number of stored pairs',
+    A: 'Hessian',
+    a: 'eigenvalues of the Hessian',
+    e: 'gaps between successive eigenvalues',
     q: 'contraction factor',
     lambda: '$\\lambda$ error in the energy norm',
     z: 'initial point',
     x: 'iterates of L-BFGS',
-    p: 'direction',
-    s: 'step to the lowest point along it',
+    p: 'search direction of L-BFGS',
+    s: 'step of the exact line search',
     y: 'gradient difference',
-    V: 'factor of the update of BFGS',
-    H: 'the identity, updated with the last m pairs',
+    V: 'factor of the BFGS update',
+    H: 'inverse Hessian estimate: the identity, updated with the last m pairs',
     u: 'iterates of conjugate gradients',
-    d: 'their directions',
+    d: 'search directions of conjugate gradients',
   },
   claims: {
     iterates: {
@@ -73,12 +73,14 @@ export default theorem({
   source: ['nazareth1979', 'kolda1998', 'nocedal2006, Section 7.2'],
 
   proofIdea:
-    'After exact line searches the new gradient is orthogonal to all earlier steps and gradients. So all pairs but ' +
-    'the last drop out, and that one gives the formula of conjugate gradients.',
+    'With exact line searches on a quadratic, the new gradient is orthogonal to all earlier steps and gradients. So ' +
+    'only the newest curvature pair contributes to the L-BFGS direction, which reduces to the direction of conjugate ' +
+    'gradients.',
 
   examples: on({ m: 1, k: 2, e: [1, 1, 1, 1], z: [1, 1, 1, 1] }),
   testRanges: { n: '1..6', m: '1..5', k: '1..4', e: '[0.2, 1]^n', z: '[0.3, 3]^n' },
 
   notes:
-    'From the identity. In the eigenvectors of the Hessian, with the minimizer 0; the eigenvalues differ, so that all n steps are needed.',
+    'The initial matrix is the identity. The coordinates are those of the eigenvectors of the Hessian, and the ' +
+    'minimizer is 0. The eigenvalues are distinct, so all n steps are needed.',
 });

@@ -13,7 +13,7 @@ export default theorem({
   where: ['m ∈ ℕ', '0 < c < 1', '0 < eps <= L', 'q = (L/eps)^2', 'K = (m + 1)^2*q^(m + 1)'],
   symbols: {
     eps: '$\\epsilon$ smallest curvature of a stored pair [F/X^2]',
-    m: 'memory',
+    m: 'number of stored pairs',
     c: 'constant of the Armijo condition',
     q: 'bound on the growth of the inverse Hessian estimate in one update',
     K: 'bound on the condition number of the inverse Hessian estimate',
@@ -46,8 +46,9 @@ export default theorem({
   source: 'liu1989, for the method',
 
   proofIdea:
-    'The threshold on the curvature of the stored pairs bounds the condition number of the matrix. An Armijo step ' +
-    'then gains a fixed multiple of the squared gradient norm, and the gains sum to at most $\\Delta$.',
+    'The threshold on the curvature of the stored pairs bounds the condition number of the inverse Hessian estimate ' +
+    'by $K$. By the descent lemma, an Armijo step then decreases $f$ by at least $c(1 - c)\\|\\nabla f\\|^2/(KL)$. ' +
+    'These decreases sum to at most $\\Delta$.',
 
   examples: [wellConditioned(), on(wellConditioned(), { eps: 1, T: 12 })],
   testRanges: { T: '1..12', m: '1..5' },

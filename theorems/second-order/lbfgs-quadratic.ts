@@ -11,20 +11,24 @@ export default theorem({
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: lbfgs({ eps: '0' }),
   where: ['m ∈ ℕ', '0 < c < 1'],
-  symbols: { m: 'memory', c: 'constant of the Armijo condition' },
+  symbols: { m: 'number of stored pairs', c: 'constant of the Armijo condition' },
   claim: 'gap <= (1 - 2*c*min(1/kappa, 4*(1 - c)*kappa/(1 + kappa)^2))^k*Delta',
 
   source: 'liu1989, for the method',
   provenance: { derived: 'docs/explanation/derivations.md#l-bfgs' },
 
   proofIdea:
-    'In the norm of the Hessian, an update replaces the matrix by the identity along the step, and compresses the ' +
-    'rest. So its condition number stays below $\\kappa$, however many pairs are stored.',
+    'For the Hessian $A$ and the inverse Hessian estimate $H$, an update maps $J = A^{1/2}HA^{1/2}$ to ' +
+    '$PJP + I - P$, where $P$ is an orthogonal projection. So the condition number of $J$ is at most $\\kappa$, for ' +
+    'any number of stored pairs. The Armijo condition and the Kantorovich inequality then bound the decrease of a ' +
+    'step.',
 
   tightness: { ratio: 0.98, on: valley },
   mutants: { '(1 - 5*c/kappa)^k*Delta': { counterexample: valley, reason: 'claims 2.5 times the decrease' } },
   testRanges: { T: '1..12', m: '1..5' },
 
-  notes: 'This is the order of gradient descent. For the order sqrt(kappa), see second-order/lbfgs-equals-cg.',
+  notes:
+    'The dependence on kappa is the same as for gradient descent. For the order sqrt(kappa), see ' +
+    'second-order/lbfgs-equals-cg.',
   tier: 'core',
 });

@@ -19,10 +19,10 @@ export default theorem({
   ],
   symbols: {
     eta: 'step size [1]',
-    N: 'steps in an epoch',
-    m: 'memory',
+    N: 'number of steps in an epoch',
+    m: 'number of stored pairs',
     B: 'batch size',
-    P: 'steps between two curvature pairs',
+    P: 'number of steps between two curvature pairs',
     a: 'lower bound on the eigenvalues of the inverse Hessian estimate',
     b: 'upper bound on the eigenvalues of the inverse Hessian estimate',
     q: 'contraction factor of one epoch',
@@ -55,9 +55,10 @@ export default theorem({
   source: 'moritz2016, Lemma 4 and Theorem 7',
 
   proofIdea:
-    'The trace and the determinant bound the eigenvalues of the matrix by $a$ and $b$. An inner step then lowers ' +
-    'the expected gap by the fraction $2\\eta a\\mu$, up to the second moment of the direction. As for SVRG, the ' +
-    'gaps of the inner iterate and of the snapshot bound this moment. Sum over the epoch.',
+    'Bounds on the trace and the determinant show that the eigenvalues of the inverse Hessian estimate lie in ' +
+    '$[a, b]$. By the descent lemma and strong convexity, an inner step multiplies the expected gap by ' +
+    '$1 - 2\\eta a\\mu$, up to the second moment of the direction. As for SVRG, the gaps of the inner iterate and of ' +
+    'the snapshot bound this moment. Sum over the epoch.',
 
   examples: [parabolas([1], 0.01, 130), parabolas([1, 0.9], 0.015, 200)],
   testRanges: { T: '1', N: '1..4', m: '1..2', B: '1..2', P: '1..2' },

@@ -12,7 +12,7 @@ export default theorem({
   method: lbfgs({ eps: '0' }),
   where: ['m ∈ ℕ', '0 < c < 1', 'q = (kappa + 1)^2/(4*kappa)', 'K = (m + 1)*kappa*sum_{j=0}^{m} q^j'],
   symbols: {
-    m: 'memory',
+    m: 'number of stored pairs',
     c: 'constant of the Armijo condition',
     q: 'bound on the growth of the inverse Hessian estimate in one update',
     K: 'bound on the condition number of the inverse Hessian estimate',
@@ -23,8 +23,9 @@ export default theorem({
   provenance: { derived: 'docs/explanation/derivations.md#l-bfgs' },
 
   proofIdea:
-    'The matrix results from at most $m$ updates, so its condition number is bounded. An Armijo step then gains a ' +
-    'fixed multiple of the squared gradient norm, which strong convexity compares with the gap.',
+    'The inverse Hessian estimate results from at most $m$ updates, so its condition number is at most $K$. By the ' +
+    'descent lemma, an Armijo step then decreases $f$ by at least $c(1 - c)\\|\\nabla f\\|^2/(KL)$. Strong convexity ' +
+    'implies the PL inequality $\\|\\nabla f\\|^2 \\ge 2\\mu(f - f^*)$, which gives the linear rate.',
 
   mutants: {
     '(1 - 1/sqrt(kappa))^k*Delta': {

@@ -64,9 +64,10 @@ export default theorem({
   source: 'zhang2019, Theorem 1',
 
   proofIdea:
-    'With independent examples, the natural gradient is the shortest change of the weights that removes all errors ' +
-    'of the linearized model. A step moves a fraction $\\eta$ of that way, and the change of the Jacobian spoils at ' +
-    'most the fraction $C$ of its effect. The steps shrink geometrically, so the run stays where this holds.',
+    'For a Jacobian of full row rank, the natural gradient step is $\\eta$ times the minimum-norm solution of the ' +
+    'linearized equations. It multiplies the residual by $1 - \\eta$, up to an error of at most $\\eta C$ times its ' +
+    'norm from the change of the Jacobian. The step lengths decrease geometrically, so by induction the iterates ' +
+    'stay in the ball in which the Jacobian is stable.',
 
   examples: [on(illConditioned(), { C: 0, eta: 0.5 }), on(illConditioned(), { C: 0.4, eta: 0.1 })],
   testRanges: {

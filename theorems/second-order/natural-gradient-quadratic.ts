@@ -29,17 +29,17 @@ export default theorem({
     'start = min(|H^(-1/2)*B*z|^2/(2*((k + 1)*alpha)^2), |B^(1/2)*z|^2/(2*(k + 1)*alpha), h(z))',
   ],
   symbols: {
-    H: 'the Hessian',
-    h: 'the loss',
+    H: 'Hessian',
+    h: 'quadratic loss',
     w: 'iterates',
     z: 'initial point',
     u: 'random signs',
     B: 'curvature matrix, such as the Fisher matrix or its K-FAC approximation',
     Sigma: '$\\Sigma$ covariance of the gradient noise',
     a: 'step size times the largest eigenvalue of the preconditioned Hessian',
-    b: 'step size times its smallest eigenvalue',
+    b: 'step size times the smallest eigenvalue of the preconditioned Hessian',
     level: 'noise floor',
-    start: 'term of the initial point',
+    start: 'initial error term',
   },
   claims: {
     upper: {
@@ -73,8 +73,8 @@ export default theorem({
   source: 'martens2020, Theorem 5',
 
   proofIdea:
-    'In the eigenvectors of $B^{-1}H$, a step multiplies each coordinate by a factor between $1 - a$ and $1 - b$, ' +
-    'and adds noise of mean 0. So the second moment of each coordinate is a geometric series.',
+    'In the eigenbasis of $B^{-1}H$, a step multiplies each coordinate by a factor between $1 - a$ and $1 - b$, and ' +
+    'adds noise of mean 0. So the second moment of each coordinate is a geometric series.',
 
   testRanges: {
     d: '1..2',
