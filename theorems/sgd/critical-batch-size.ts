@@ -27,14 +27,14 @@ export default theorem({
     "g'*H*g > 0",
   ],
   symbols: {
-    H: 'the Hessian',
-    A: 'a square root of the Hessian',
+    H: 'Hessian',
+    A: 'factor of the Hessian, H = A^T A',
     G: 'gradients of the examples at 0',
     g: 'mean of the gradients',
     Sigma: '$\\Sigma$ covariance of the gradients',
-    f: 'the loss',
+    f: 'quadratic loss',
     B: 'batch size',
-    i: 'examples of the batch',
+    i: 'indices of the examples in the batch',
     x: 'weights after a step from 0',
     eta: 'step size',
   },
@@ -57,9 +57,9 @@ export default theorem({
   source: 'mccandlish2018, Section 2.2',
 
   proofIdea:
-    'On a quadratic the expansion to second order is exact. The noise has mean 0, so it enters only the square, ' +
-    'with the covariance $\\Sigma/B$. The gain is thus a quadratic function of the step size, and the bound is its ' +
-    'maximum.',
+    'On a quadratic the second-order Taylor expansion is exact. The noise has mean 0 and covariance $\\Sigma/B$, so ' +
+    'the expected decrease is $\\eta\\|g\\|^2 - \\frac{\\eta^2}{2}(g^\\top Hg + \\operatorname{tr}(H\\Sigma)/B)$. ' +
+    'Maximize over $\\eta$.',
 
   without: {
     'independent examples': {

@@ -17,8 +17,9 @@ export default theorem({
   provenance: { published: 'shamir2013, Theorem 2' },
 
   proofIdea:
-    'Use the usual bound with an earlier iterate instead of the minimizer. It shows that the mean of the last $j$ ' +
-    'losses is little above that of the last $j + 1$. These differences add up to a harmonic sum.',
+    'Apply the standard bound of projected SGD with an earlier iterate as the comparator, in place of the minimizer. ' +
+    'For the mean $S_j$ of the last $j$ expected losses, it gives $S_j \\le S_{j+1} + O(1/(j\\sqrt{k}))$. The sum ' +
+    'over $j$ is harmonic, which gives the logarithm.',
 
   tightness: { ratio: 0.1, on: on(absoluteValue(1), noiseless(), { c: 1, T: 1 }) },
   mutants: {

@@ -15,7 +15,7 @@ export default theorem({
   symbols: {
     B: 'batch size',
     M: 'size of the larger batch',
-    c: 'factor of the batch size and of the step size [1]',
+    c: 'common scaling factor of the batch size and the step size [1]',
     y: 'iterate of the run with the larger batch size and step size',
   },
   claims: {
@@ -49,7 +49,9 @@ export default theorem({
 
   source: 'goyal2017, for the rule',
 
-  proofIdea: 'A step turns the variance $V$ into $(1 - \\eta h)^2 V + \\eta^2/B$. At rest that is $V$ again.',
+  proofIdea:
+    'A step maps the variance $V$ of the iterate to $(1 - \\eta h)^2 V + \\eta^2/B$. The stationary variance is the ' +
+    'fixed point of this map.',
 
   examples: tripledBatch(),
   testRanges: { B: '1..2', c: '{2, 3}', eta: '[0.05/h, 0.6/h]' },

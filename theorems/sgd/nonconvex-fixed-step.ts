@@ -16,8 +16,8 @@ export default theorem({
   when: 'Delta > 0',
   symbols: {
     h: 'upper limit of the step size, in units of 1/L',
-    c: 'step size divided by the optimal one for the noise level',
-    start: 'term of the initial gap',
+    c: 'step size divided by the optimal step size for the noise level',
+    start: 'initial gap term',
     noise: 'noise floor',
   },
   claims: {

@@ -19,7 +19,7 @@ export default theorem({
   ],
   symbols: {
     C2: '$C^2$ bound on the second moment of the stochastic gradient along the run',
-    start: 'term of the initial point',
+    start: 'initial gap term',
     noise: 'noise floor',
     floor: '$c$ noise floor in terms of the second moment',
   },

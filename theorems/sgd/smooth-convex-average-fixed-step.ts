@@ -13,7 +13,7 @@ export default theorem({
   method: stochasticGradientDescent,
   parameters: { h: '(0, 2)', c: '(0, inf)', eta: 'min(h/L, c*D/sqrt(sigma2*T))' },
   when: 'D > 0',
-  symbols: { c: 'step size divided by the optimal one for the noise level' },
+  symbols: { c: 'step size divided by the optimal step size for the noise level' },
   claims: {
     short: {
       summary: 'for step sizes up to 1/L',
