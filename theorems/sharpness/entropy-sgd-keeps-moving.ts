@@ -34,7 +34,10 @@ export default theorem({
   source: 'chaudhari2017, for the method',
   provenance: { derived: 'docs/explanation/derivations.md#entropy-sgd' },
 
-  proofIdea: 'The noise of the last Langevin step is normal, and independent of the rest of the step.',
+  proofIdea:
+    'The noise of the last Langevin step is independent of the rest of the step. In each coordinate it is normal ' +
+    'with the standard deviation $s = \\eta\\gamma\\alpha\\varepsilon\\sqrt{\\tau}$. Its density is at most ' +
+    '$1/(s\\sqrt{2\\pi})$, so $\\|x^+ - x\\| \\le s/2$ has a probability of at most $1/\\sqrt{2\\pi} < 0.4$.',
 
   mutants: {
     '2*eta*gamma*alpha*eps*sqrt(tau)': { counterexample: atMinimizer, reason: 'claims four times the length' },
@@ -42,5 +45,7 @@ export default theorem({
   examples: atMinimizer,
   testRanges: { T: '1..4', M: '1..3', eta: '[0.01/L, 1/L]', gamma: '[L, 30*L]', eps: '[0.01, 1]' },
 
-  notes: 'The upper bounds of `sharpness/entropy-sgd` also hold for a method without thermal noise. This one does not.',
+  notes:
+    'The upper bounds of `sharpness/entropy-sgd` also hold for a method without thermal noise. This lower bound does ' +
+    'not.',
 });

@@ -113,14 +113,15 @@ export default theorem({
   source: 'chaudhari2017',
 
   proofIdea:
-    'The Hessian of the local entropy is $\\gamma$ less a multiple of the covariance of the tilted distribution. By ' +
-    'the inequality of Cramér and Rao, a curvature of at most $L + \\gamma$ keeps that covariance large.',
+    'The Hessian of the local entropy is $\\gamma I - B\\gamma^2 C$, where $C$ is the covariance of the Gibbs ' +
+    'distribution of $f(y) + \\gamma\\|y - x\\|^2/2$. This function has a curvature of at most $L + \\gamma$, so the ' +
+    'Cramér-Rao inequality gives $C \\succeq I/(B(L + \\gamma))$.',
 
   notes:
-    'So local entropy flattens minima, but can sharpen maxima. The source proves the smoothness L/(1 + ' +
-    'c/gamma) under the assumption that no Hessian eigenvalue lies in [-2 gamma - c, c]. A loss that is ' +
-    'bounded below satisfies this everywhere only if it is strongly convex, so these bounds do without it. As ' +
-    'the temperature 1/B tends to 0, local entropy tends to the Moreau envelope.',
+    'Local entropy flattens minima, but can sharpen maxima. The source proves the smoothness L/(1 + c/gamma) under ' +
+    'the assumption that no Hessian eigenvalue lies in [-2 gamma - c, c]. A loss that is bounded below satisfies ' +
+    'this everywhere only if it is strongly convex, so these bounds do not use that assumption. As the temperature ' +
+    '1/B tends to 0, local entropy tends to the Moreau envelope.',
   tier: 'core',
 });
 

@@ -22,12 +22,12 @@ export default theorem({
   symbols: {
     X: 'inputs',
     y: 'targets',
-    m: 'hidden units',
-    W: 'first layer',
+    m: 'number of hidden units',
+    W: 'weights of the first layer',
     v: 'output weights',
     a: 'factor of the rescaling',
     h: 'hidden activations',
-    L: 'loss of the rescaled network in its output weights',
+    L: 'loss of the rescaled network as a function of its output weights',
   },
   claims: {
     sharpness: {
@@ -53,8 +53,8 @@ export default theorem({
   source: 'dinh2017',
 
   proofIdea:
-    'ReLU is positively homogeneous, so the two factors cancel in the output. The hidden activations grow by $a$, ' +
-    'and the Hessian in the output weights is their Gram matrix.',
+    'ReLU is positively homogeneous, so the two factors cancel in the output. The hidden activations are multiplied ' +
+    'by $a$, and the Hessian with respect to the output weights is proportional to their Gram matrix.',
 
   testRanges: {
     n: '1..4',
@@ -68,9 +68,9 @@ export default theorem({
   },
 
   notes:
-    'So the norm of the Hessian alone cannot explain generalization. The claim bounds the block of the output' +
-    ' weights, whose largest eigenvalue is at most that of the whole Hessian. The source shows that the norm ' +
-    'is unbounded for general losses; the explicit bound for the squared loss is ours.',
+    'The result shows that the norm of the Hessian alone cannot explain generalization. The claim bounds the block ' +
+    'of the output weights, whose largest eigenvalue is at most that of the whole Hessian. The source shows that the ' +
+    'norm is unbounded for general losses; the explicit bound for the squared loss is ours.',
   tier: 'core',
 });
 

@@ -21,8 +21,9 @@ export default theorem({
   },
 
   proofIdea:
-    'A gradient at distance $\\rho$ satisfies the inequality of convexity at the iterate up to $L\\rho^2/2$. The ' +
-    'proof for SGD, which follows the distance to the minimizer, carries this error along.',
+    'For the perturbed point $y$ with $\\|y - x\\| \\le \\rho$, convexity and the descent lemma give ' +
+    '$\\langle\\nabla f(y), x - x^*\\rangle \\ge f(x) - f^* - L\\rho^2/2$. Insert this into the recursion of SGD for ' +
+    '$\\|x - x^*\\|^2$, and sum over the iterations.',
   proof: {
     assuming: ['sigma2 > 0'],
     invariant:

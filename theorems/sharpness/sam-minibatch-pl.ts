@@ -37,7 +37,7 @@ export default theorem({
 
   proofIdea:
     'With $L\\rho^2 = \\eta$, the ascent step adds noise of the same order as the descent step. Under the PL ' +
-    'inequality, an iteration removes a fraction of order $\\eta\\mu$ of the gap, and adds ' +
+    'inequality, an iteration multiplies the expected gap by $1 - \\Omega(\\eta\\mu)$, and adds ' +
     '$O(\\eta^2 L\\sigma^2/b)$. The step sizes make this recursion telescope after multiplication by $(k + 1)^2$.',
 
   examples: on(parabolas(1, 0), { b: 1, T: 6 }),

@@ -20,7 +20,7 @@ export default theorem({
   ],
   symbols: {
     rho: 'radius of the perturbation [X]',
-    start: 'term of the initial gap',
+    start: 'initial gap term',
     radius: 'error floor from the radius',
     noise: 'noise term',
   },

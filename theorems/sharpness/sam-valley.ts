@@ -20,8 +20,9 @@ export default theorem({
   },
 
   proofIdea:
-    'SAM takes its gradient at least $\\rho$ away from the line of minima. There it has a component along that ' +
-    'line, which lowers the sharpness.',
+    'SAM evaluates the gradient at a distance of at least $\\rho$ from the line of minima $v = 0$. There its ' +
+    'component along $u$ is at least $h\\rho^2/2$, where $h = e^u$ is the sharpness. So ' +
+    '$1/h^+ \\ge 1/h + \\eta\\rho^2/2$.',
 
   tightness: { ratio: 1, on: on({ eta: 0.01, rho: 0.1, x0: [0, 0.001], T: 1 }) },
   mutants: { '1/(exp(-x0[1]) + 0.6*eta*rho^2*k)': 'a fifth faster' },

@@ -20,8 +20,10 @@ export default theorem({
   },
 
   proofIdea:
-    'The noise keeps the gradient off the line of minima. There it has a component along that line, which lowers ' +
-    'the sharpness.',
+    'The gradient is evaluated at a perturbed point off the line of minima $v = 0$, where its component along $u$ is ' +
+    'positive. So the sharpness $h = e^u$ satisfies $\\mathbb{E} h^+ \\le h - ch^2$ with ' +
+    '$c = (1 - 2.5\\eta s^2)\\eta s^2/2$. By Jensen’s inequality, $1/\\mathbb{E} h$ increases by at least $c$ in ' +
+    'each step.',
 
   mutants: {
     '1/(exp(-x0[1]) + eta*s^2*k)': {

@@ -5,7 +5,8 @@ import { gradientDescent } from 'boundlab/methods';
 export const VALLEY = { 'f(x)': 'exp(x_1)*x_2^2/2' };
 
 export const VALLEY_NOTES =
-  'The bound is ours, and is about this one function. Its minima are the line x_2 = 0, and have the sharpness exp(x_1).';
+  'The bound is ours, and concerns only this function. Its minimizers form the line x_2 = 0, and have the sharpness ' +
+  'exp(x_1).';
 
 /** The ablation to gradient descent. The argument is the size of the perturbation. */
 export const withoutPerturbation = (size: Readonly<Record<string, number>>) => ({
