@@ -22,7 +22,7 @@ export default theorem({
   symbols: {
     B: 'range of the losses [F]',
     alpha: '$\\alpha$ step size [X]',
-    eps: '$\\varepsilon$ regularizer of the denominator [F/X]',
+    eps: '$\\varepsilon$ constant added to the denominator [F/X]',
   },
   claims: {
     uniform: {
@@ -62,8 +62,8 @@ export default theorem({
   testRanges: { B: '[0.01, 10]', alpha: '[0.01, 10]' },
 
   notes:
-    'The first bound holds for every method that sees only the examples that it draws, and says ' +
-    'nothing after half an epoch. For losses in [0, B] its minimum has no effect. The second bound is ours. Neither ' +
-    'shows a benefit of adaptive step sizes.',
+    'The first bound holds for every method that depends only on the sampled examples, and is vacuous after half an ' +
+    'epoch. For losses in [0, B] its minimum has no effect. The second bound is ours. Neither shows a benefit of ' +
+    'adaptive step sizes.',
   tier: 'core',
 });

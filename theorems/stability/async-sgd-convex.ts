@@ -19,8 +19,9 @@ export default theorem({
   provenance: { published: 'deng2024, Theorem 1', versionRead: 'NeurIPS 2024' },
 
   proofIdea:
-    'A step on a common example is nonexpansive up to an error from the delay, which the diameter limits. Smoothness ' +
-    'bounds the gradient of the replaced example by its loss, so no Lipschitz constant is needed.',
+    'A step on a common example is nonexpansive up to an error from the delay, which is bounded in terms of the ' +
+    'diameter $r$. Nonnegative smooth losses have the self-bounding property $\\|\\nabla f_i\\|^2 \\le 2Lf_i$. This ' +
+    'bounds the gradient of the replaced example without a Lipschitz constant.',
 
   mutants: {
     '16*exp(1)*L*(1 + k/n)/n*eta*D^2': 'keeps only the term of the initial distance',
@@ -36,6 +37,6 @@ export default theorem({
   notes:
     'The source allows non-increasing step sizes, varying delays and other sets. Here the set is a ball around the ' +
     'initial point that contains the minimizer of the risk. Subtracting its minimum from each loss makes it ' +
-    'nonnegative, and the least risk is then at most S. The term of the delay does not fall with n, and the bound ' +
+    'nonnegative, and the least risk is then at most S. The delay term does not decrease with n, and the bound ' +
     'exceeds the trivial one, r^2, unless the step size is small.',
 });

@@ -11,7 +11,7 @@ export default theorem({
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'unbiased', 'doubly-stochastic'],
   method: diffusionSgdAtNode,
   where: ['r ∈ ℕ', '0 < eta <= 2/L'],
-  symbols: { m: 'number of examples per node', r: 'index of the observed node, or of the last if there are fewer' },
+  symbols: { m: 'number of examples per node', r: 'index of the observed node, capped at the number of nodes' },
   claims: {
     gap: {
       claim: 'E[genGap] <= 2*eta*G^2*k/(n*m)',

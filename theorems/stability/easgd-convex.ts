@@ -27,9 +27,9 @@ export default theorem({
   ],
   symbols: {
     p: 'number of workers',
-    alpha: '$\\alpha$ pull on a worker [1]',
-    beta: '$\\beta$ pull on the center [1]',
-    K: 'number of steps that have reached the center',
+    alpha: '$\\alpha$ moving rate of a worker [1]',
+    beta: '$\\beta$ moving rate of the center [1]',
+    K: 'effective number of steps of the center',
   },
   claims: {
     gap: {
@@ -50,7 +50,10 @@ export default theorem({
   source: ['hardt2016, for the argument', 'zhang2015, for the method'],
 
   proofIdea:
-    'A step on a common example is nonexpansive. So the distances of the workers and of the centers obey the linear recursion of the method itself.',
+    'A gradient step on a common example is nonexpansive, and the replaced example adds at most $2\\eta G/n$ in ' +
+    'expectation. So the expected distances $u$ of the workers and $c$ of the centers in the two runs satisfy ' +
+    '$u^+ \\le (1 - \\alpha)u + \\alpha c + 2\\eta G/n$ and $c^+ \\le (1 - \\beta)c + \\beta u$. Solve this linear ' +
+    'recursion.',
 
   testRanges: { p: '1..3' },
 

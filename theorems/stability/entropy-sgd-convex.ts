@@ -43,8 +43,10 @@ export default theorem({
   source: ['hardt2016, for the argument', 'chaudhari2017, for the method'],
 
   proofIdea:
-    'The inner loop contracts toward the outer iterate, so a replaced example separates two inner loops by at most ' +
-    'a further $2G/(\\gamma n)$. The outer step passes on the fraction $\\eta\\gamma$ of this.',
+    'Couple the two runs by the same thermal noise, and let $a$ and $b$ be the expected distances of their outer and ' +
+    'inner iterates. A Langevin step is a convex combination of the outer iterate and a nonexpansive gradient step, ' +
+    'so $b \\le a + 2G/(\\gamma n)$. The outer step is a convex combination with the weight $\\eta\\gamma$, so ' +
+    '$a^+ \\le a + 2\\eta G/n$.',
 
   examples: opposedLosses(),
   testRanges: { K: '1..3', gamma: '[0.01*L, 10*L]', eps: '[0, 1]' },
@@ -53,9 +55,9 @@ export default theorem({
     'The bound is ours, and does not grow with the number of Langevin steps. Each of them draws a new example. ' +
     'Chaudhari et al. compare the stability with that of SGD on non-convex losses (arXiv version 5, Lemma 2 and ' +
     'equation (9)). That statement cannot be tested. It rests on a saddle-point approximation, so it holds only ' +
-    'approximately. It also assumes a bounded gradient and a Hessian without eigenvalues in [-2 gamma - c, c], ' +
-    'and no loss satisfies both on the whole space. For convex losses, sharpness/local-entropy-curvature implies ' +
-    'the smoothness constant of the lemma.',
+    'approximately. It also assumes a bounded gradient and a Hessian without eigenvalues in [-2 gamma - c, c], and ' +
+    'no loss satisfies both on the whole space. For convex losses, sharpness/local-entropy-curvature implies the ' +
+    'smoothness constant of the lemma.',
   tier: 'core',
 });
 

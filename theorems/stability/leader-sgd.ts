@@ -18,7 +18,7 @@ export default theorem({
   assumes: ['lipschitz(G)@each', 'uniform-sampling'],
   method: leaderSgd,
   where: ['p ∈ ℕ', 'eta > 0', '0 <= lambda <= 1/eta'],
-  symbols: { p: 'number of workers', lambda: '$\\lambda$ pull toward the leader [F/X^2]' },
+  symbols: { p: 'number of workers', lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]' },
   claims: {
     gap: {
       claim: 'E[genGap] <= eta*G^2*k*(2*p*k/n + sqrt(2*k*log(p)/n))',
@@ -40,7 +40,8 @@ export default theorem({
   source: 'teng2019, for the method',
 
   proofIdea:
-    'For a fixed sequence of leaders, the iterate is independent of the examples that were not drawn. Take the maximum over all such sequences.',
+    'For a fixed sequence of leaders, the iterate is independent of the examples that were not drawn. Hoeffding’s ' +
+    'lemma bounds the expected maximum of the generalization gap on these examples over all $p^k$ such sequences.',
 
   testRanges: { T: '1..2', n: '1..5', p: '1..2' },
 

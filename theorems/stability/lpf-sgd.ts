@@ -18,7 +18,7 @@ export default theorem({
   symbols: {
     s: '$\\sigma$ standard deviation of the noise in each weight',
     n: 'number of examples',
-    c: 'first step size; the t-th is c/t',
+    c: 'constant of the step sizes c/t',
     beta: '$\\beta$ smoothness constant of the smoothed loss',
     b: 'smallest smoothness constant that is valid for all such losses',
     curvature: '$K$ curvature of the smoothed loss at any point',

@@ -13,7 +13,7 @@ export default theorem({
   where: ['m ∈ ℕ', 'H ∈ ℕ', '0 <= alpha <= 1', '0 < eta <= 2/L'],
   symbols: {
     m: 'number of examples per node',
-    H: 'a link is active once in H iterations, on average',
+    H: 'mean number of iterations between two activations of a link',
     alpha: '$\\alpha$ factor of the weights of the active links [1]',
   },
   claims: {
@@ -42,8 +42,9 @@ export default theorem({
 
   proofIdea:
     'The matchings do not depend on the data, so both runs can use the same ones. Each mixing matrix is doubly ' +
-    'stochastic, and does not increase the sum of the distances of the nodes. Only the replaced example does, by at ' +
-    'most $2\\eta G$ with probability $1/m$.',
+    'stochastic, and does not increase the sum of the distances of the nodes. A gradient step on a common example is ' +
+    'nonexpansive too. The replaced example is drawn with probability $1/m$, and then adds at most $2\\eta G$ to ' +
+    'this sum.',
 
   without: {
     alpha: {

@@ -21,7 +21,7 @@ export default theorem({
   symbols: {
     B: 'range of the losses [F]',
     alpha: '$\\alpha$ step size [X]',
-    c: 'regularizer of the denominator [F^2/X^2]',
+    c: 'constant under the square root of the denominator [F^2/X^2]',
   },
   claims: {
     uniform: {
@@ -61,8 +61,8 @@ export default theorem({
   testRanges: { B: '[0.01, 10]', alpha: '[0.01, 10]' },
 
   notes:
-    'AdaGrad has beta2 = 1. The first bound holds for every method that sees only the examples that it draws, and says ' +
-    'nothing after half an epoch. For losses in [0, B] its minimum has no effect. The second bound is ours. Neither ' +
+    'AdaGrad has beta2 = 1. The first bound holds for every method that depends only on the sampled examples, and is ' +
+    'vacuous after half an epoch. For losses in [0, B] its minimum has no effect. The second bound is ours. Neither ' +
     'shows a benefit of adaptive step sizes.',
   tier: 'core',
 });

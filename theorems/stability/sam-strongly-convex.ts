@@ -23,8 +23,8 @@ export default theorem({
     rho: '$\\rho$ step size of the ascent step [X^2/F]',
     R: 'radius of a ball that contains the iterates and the ascent points [X]',
     L: 'smoothness constant of the losses with weight decay [F/X^2]',
-    G: 'Lipschitz constant of these losses on the ball [F/X]',
-    q: 'contraction of a step, divided by the step size [F/X^2]',
+    G: 'Lipschitz constant of the losses with weight decay on the ball [F/X]',
+    q: 'relative decrease of the distance in a step, divided by the step size [F/X^2]',
   },
   claims: {
     uniform: {
@@ -52,11 +52,11 @@ export default theorem({
   testRanges: { mu: '[0.01*K, 10*K]' },
 
   notes:
-    'No strongly convex loss is Lipschitz on the whole space, so we read G as the constant on a ball that contains all ' +
-    'iterates and ascent points. The losses are f_i(x) + mu/2 |x|^2 with convex, K-smooth, B-Lipschitz f_i. The step ' +
-    'size satisfies eta mu (1 + mu rho) <= 1, so a run from 0 stays within the radius B/mu without a projection, and ' +
-    'its ascent points within R. The limit on rho only says that the limit on eta is positive. G grows with rho, so ' +
-    'in this reading the bound is smallest as rho tends to 0, which is SGD.',
+    'No strongly convex loss is Lipschitz on the whole space, so we read G as the constant on a ball that contains ' +
+    'all iterates and ascent points. The losses are f_i(x) + mu/2 |x|^2 with convex, K-smooth, B-Lipschitz f_i. The ' +
+    'step size satisfies eta mu (1 + mu rho) <= 1, so a run from 0 stays within the radius B/mu without a ' +
+    'projection, and its ascent points within R. The limit on rho only ensures that the limit on eta is positive. G ' +
+    'grows with rho, so in this reading the bound is smallest as rho tends to 0, which is SGD.',
   tier: 'core',
 });
 

@@ -22,8 +22,8 @@ export default theorem({
   symbols: {
     R: 'radius of the feasible ball [X]',
     L: 'smoothness constant of the losses with weight decay [F/X^2]',
-    G: 'Lipschitz constant of these losses on the ball [F/X]',
-    q: 'contraction of a gradient step [1]',
+    G: 'Lipschitz constant of the losses with weight decay on the ball [F/X]',
+    q: 'relative decrease of the distance in a gradient step [1]',
   },
   claims: {
     uniform: {

@@ -47,11 +47,12 @@ export default theorem({
   source: ['ramezani2024', 'attia2021'],
 
   proofIdea:
-    'Let $d$ be the difference of the runs, and $u$ that of the points to which momentum would still carry them. ' +
-    'With $\\gamma = \\eta/(1 - \\beta)$, $u$ takes plain steps of size $\\gamma$ that contract, but along ' +
-    'gradients at $d$, and the replaced example adds $2\\gamma G/n$ on average. The two differ by ' +
-    '$\\beta/(1 - \\beta)$ steps of $d$, each at most $\\gamma((L + \\mu)\\|d\\| + 2G/n)$ for the largest mean of ' +
-    '$\\|d\\|$ so far. So that is at most $\\theta$ times itself plus $2G(1 + \\theta)/(\\mu n)$.',
+    'Let $d$ be the difference of the two runs, $\\delta = \\max_k \\mathbb{E}\\|d_k\\|$ and ' +
+    '$\\gamma = \\eta/(1 - \\beta)$. The auxiliary sequence $u = d + \\frac{\\beta}{1 - \\beta}(d - d^-)$ takes ' +
+    'contractive steps of size $\\gamma$ without momentum, but with the gradient differences at $d$, and the ' +
+    'replaced example adds $2\\gamma G/n$ in expectation. The offset satisfies ' +
+    '$\\mathbb{E}\\|u - d\\| \\le \\frac{\\beta\\gamma}{1 - \\beta}((L + \\mu)\\delta + 2G/n)$. Together these ' +
+    'bounds give $\\delta \\le \\theta\\delta + 2G(1 + \\theta)/(\\mu n)$.',
 
   without: {
     'strong convexity': {
@@ -67,10 +68,10 @@ export default theorem({
   },
 
   notes:
-    'The losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, so the uniform stability constant is G ' +
-    'times the bound. The published bound, stability/sgd-momentum-projected, needs a momentum below 1/6. This ' +
-    'one is ours, and allows any. On general convex losses, Attia and Koren show that Nesterov momentum ' +
-    'is exponentially unstable.',
+    'The losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, so the uniform stability constant is G times ' +
+    'the bound. The published bound, stability/sgd-momentum-projected, needs a momentum below 1/6. The bound here is ' +
+    'ours, and allows any momentum below 1. On general convex losses, Attia and Koren show that Nesterov momentum is ' +
+    'exponentially unstable.',
   tier: 'core',
 });
 
