@@ -16,8 +16,10 @@ export default theorem({
   provenance: { derived: 'docs/explanation/derivations.md#saga-under-the-pl-inequality' },
 
   proofIdea:
-    'The noise of a step is at most $L$ times the distance to the points of the table. Each step renews one of the $n$ ' +
-    'points, so the mean squared distance contracts, up to a multiple of the squared gradient. Half of the descent pays for that.',
+    'Let $S$ be the mean squared distance of the iterate from the points of the gradient table. By smoothness, the ' +
+    'gradient estimate has a variance of at most $L^2S$. Each step replaces one of the $n$ points, so by Young’s ' +
+    'inequality $S$ contracts in expectation, up to $2n\\eta^2\\|\\nabla f\\|^2$. In the Lyapunov function ' +
+    '$f - f^* + 4n\\eta^2L^3S$, the descent lemma absorbs this term, and the PL inequality gives the rate.',
 
   mutants: {
     '(1 - eta*mu)^(3*k)*Delta': {
@@ -36,8 +38,8 @@ export default theorem({
   testRanges: { T: '1..5' },
 
   notes:
-    'A gap of epsilon takes the order of (n + n^(2/3) L/mu) log(1/epsilon) gradients of components. Theorem 4 of the source ' +
-    'has this complexity for SVRG with restarts, but leaves its constants unspecified.',
+    'Accuracy epsilon takes O((n + n^(2/3) L/mu) log(1/epsilon)) component gradients. Theorem 4 of the source has ' +
+    'this complexity for SVRG with restarts, but leaves its constants unspecified.',
   tier: 'core',
 });
 

@@ -25,9 +25,11 @@ export default theorem({
   },
 
   proofIdea:
-    'The variance of a step is bounded by how far the new gradients and those in the table are from the gradients ' +
-    'at $x^*$. A step renews each entry of the table with probability $1/n$, so the error of the table contracts. A ' +
-    'weighted sum of it and the squared distance contracts.',
+    'The variance of the gradient estimate is bounded by the mean squared distances of the current and the stored ' +
+    'gradients from $\\nabla f_i(x^*)$. A step replaces each entry $t_i$ of the table with probability $1/n$, so the ' +
+    'table error $\\frac{1}{n}\\sum_i \\|t_i - \\nabla f_i(x^*)\\|^2$ contracts by $1 - 1/n$, up to the error of the ' +
+    'current gradients. A weighted sum of the table error and $\\|x - x^*\\|^2$ is a Lyapunov function that ' +
+    'contracts by $1 - r$.',
   proof: {
     assuming: ['mu < L'],
     invariant: '|x - x*|^2 + eta*(1 - eta*mu)*n/L*mean_i |t_i - ∇f_i(x*)|^2 <= (1 - rate)^k*(D^2 + memory*Delta)',

@@ -12,7 +12,7 @@ export default theorem({
   method: svrg,
   parameters: { m: '2..inf' },
   where: ['0 < eta < 1/(2*L)'],
-  symbols: { m: 'steps in an epoch' },
+  symbols: { m: 'number of steps in an epoch' },
   claims: {
     epoch: {
       claim: 'E[gap] <= (1/(mu*eta*(1 - 2*L*eta)*m) + 2*L*eta/(1 - 2*L*eta))^k*Delta',
