@@ -108,9 +108,9 @@ export default theorem({
   source: ['wang2021cooperative', 'yu2019'],
 
   proofIdea:
-    'The average iterate takes SGD steps, with a gradient error of $L$ times the distance of the workers from it. A ' +
-    'step multiplies that distance by at most $1 + \\eta L$, and adds $(1 - 1/M)\\eta^2\\sigma^2$ to its square. ' +
-    'For $\\eta L H \\le 1$, the mean of the square over a round is at most $H - 1$ times this increment.',
+    'Apply the descent lemma to the average iterate. By smoothness, the squared error of its gradient is at most ' +
+    '$L^2 V$, where $V$ is the mean squared distance of the workers from it. Bound $V$ by the noise and the ' +
+    'gradients of the current round. For $\\eta L H \\le 1$, these gradients cancel in the sum over a round.',
 
   testRanges: { T: '1..4', H: '1..8', M: '1..3' },
 

@@ -28,9 +28,8 @@ function takeExcused(excused?: Map<number, number>): string[] {
   const count = describeIterations([...excused.keys()]);
   const largest = [...excused.values()].reduce((a, b) => Math.max(a, b));
   excused.clear();
-  return [
-    `the solver has stopped at a small gradient in some runs, which excuses ${count}; the left side there is up to ${formatNumber(largest, 3)}`,
-  ];
+  const size = largest > -Infinity ? `; the left side there is up to ${formatNumber(largest, 3)}` : '';
+  return [`the solver has stopped at a small gradient in some runs, which excuses ${count}${size}`];
 }
 
 const describeIterations = (iterations: readonly number[]): string =>
