@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import type { CellRate, GridRow, GridTheorem } from '../../src/output/plots/cell.js';
-import { conclusionsOf, type PlacedTheorem } from '../../src/web/app/survey/sortCells.js';
+import { conclusionsOf, type PlacedTheorem, summarizeRow } from '../../src/web/app/survey/sortCells.js';
 
 type Rate = Omit<Partial<CellRate>, 'bound'> & { bound?: number };
 
@@ -29,11 +29,31 @@ it('sorts the cells by their distance, and leaves out those that did not pass', 
 });
 
 it('counts a gain only if it is proved', () => {
-  const { provedGains, withoutGain, failing } = conclusionsOf([
+  const { provedGains, failing } = conclusionsOf([
     row('proved', {}, { improvesOn: 'GD' }),
     row('tested', {}, { improvesOn: 'GD', evidence: 'tested' }),
-    row('same', {}, { baseline: 'GD’s bound' }),
     row('cycles', { boundLabel: 'lower bound' }),
   ]);
-  expect([names(provedGains), withoutGain, names(failing)]).toEqual([['proved'], 1, ['cycles']]);
+  expect([names(provedGains), names(failing)]).toEqual([['proved'], ['cycles']]);
+});
+
+it('says what is guaranteed for a method and how close its runs come, class by class', () => {
+  const cell = (order: string, rate: Rate, changes: Partial<GridTheorem> = {}) =>
+    row('', rate, { order, ...changes }).cells[0];
+  const cells = [
+    cell('1/k', { bound: 30 }, { variant: 'variant: SAdam' }),
+    cell('can fail', { boundLabel: 'lower bound' }, { variant: 'small β₂' }),
+    cell('1/k', { bound: 0.1 }, { evidence: 'failed' }),
+    cell('1/√T', { bound: 1e3, loose: 'far', vacuousInRun: true }),
+  ];
+  const [guarantee, runs] = summarizeRow({ ...row('Adam', {}), cells }).map((text) => text.replace(/<.*?>/g, ''));
+  expect(guarantee.split('; ')).toEqual([
+    'For strongly convex losses, the guarantee is 1/k (variant: SAdam)',
+    'for convex losses, the method can fail (small β₂)',
+    'for PL losses, the guarantee is 1/k (failed in this run)',
+    'for non-convex losses, the guarantee is 1/√T.',
+  ]);
+  expect(runs).toBe(
+    'In our runs, the bound for strongly convex losses ends 30 times above the curve and the one for non-convex losses is vacuous.',
+  );
 });

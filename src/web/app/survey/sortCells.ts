@@ -1,6 +1,8 @@
 /** Sorts the cells of the grid by what they show. Only cells that passed are counted. */
 
-import { COLUMNS, type GridRow, type GridTheorem } from '../../../output/plots/cell.js';
+import { CLASS_COLUMNS, COLUMNS, type GridRow, type GridTheorem } from '../../../output/plots/cell.js';
+import { numberText } from '../figure/scale.js';
+import { listOf, upper } from '../phrases.js';
 
 /** A bound is nearly attained if it ends at most this many times above its curve. */
 export const NEARLY_ATTAINED = 2;
@@ -18,14 +20,17 @@ function slackOf({ theorem }: PlacedTheorem): number {
   return Math.max(ratio, 1 / ratio);
 }
 
+const SETTINGS = Object.values(COLUMNS).map(({ name }) => (name === 'PL' ? name : name.toLowerCase()));
+
+const hasPassed = ({ evidence }: GridTheorem): boolean => evidence !== 'failed' && evidence !== 'inconclusive';
+
 const firstOfEachMethod = (cells: readonly PlacedTheorem[]): PlacedTheorem[] =>
   cells.filter((cell) => cell === cells.find(({ method }) => method === cell.method));
 
 export function conclusionsOf(rows: readonly GridRow[]) {
-  const settings = Object.values(COLUMNS).map(({ name }) => (name === 'PL' ? name : name.toLowerCase()));
   const cells = rows
-    .flatMap(({ name, cells }) => cells.map(([theorem], i) => ({ method: name, setting: settings[i], theorem })))
-    .filter(({ theorem }) => theorem?.rate && theorem.evidence !== 'failed' && theorem.evidence !== 'inconclusive');
+    .flatMap(({ name, cells }) => cells.map(([theorem], i) => ({ method: name, setting: SETTINGS[i], theorem })))
+    .filter(({ theorem }) => theorem?.rate && hasPassed(theorem));
   const bounds = cells.filter(({ theorem }) => !theorem.rate!.boundLabel).sort((a, b) => slackOf(a) - slackOf(b));
   const isLoose = ({ theorem }: PlacedTheorem): boolean => theorem.rate!.loose !== undefined;
   const gains = cells.filter(({ theorem }) => theorem.improvesOn && theorem.evidence === 'proved');
@@ -36,7 +41,50 @@ export function conclusionsOf(rows: readonly GridRow[]) {
     /** The farthest comes first. */
     loose: bounds.filter(isLoose).reverse(),
     provedGains: firstOfEachMethod(gains),
-    withoutGain: cells.filter(({ theorem }) => theorem.baseline).length,
     failing: firstOfEachMethod(cells.filter(({ theorem }) => theorem.rate!.boundLabel === 'lower bound')),
   };
+}
+
+/** Groups the classes that have the same text, as in { losses: 'convex and PL losses', text: 'is loose' }. */
+function byClass(cells: readonly PlacedTheorem[], textOf: (cell: PlacedTheorem) => string) {
+  return [...new Set(cells.map(textOf))].map((text) => {
+    const classes = cells.filter((cell) => textOf(cell) === text).map(({ setting }) => setting);
+    return { losses: `${listOf(classes).join('')} losses`, text };
+  });
+}
+
+function describeGuarantee({ theorem }: PlacedTheorem): string {
+  const { order, variant } = theorem;
+  const claim = order === 'can fail' ? 'the method can fail' : `the guarantee is <span class="order">${order}</span>`;
+  const remarks = [variant, hasPassed(theorem) ? undefined : `${theorem.evidence} in this run`].filter(Boolean);
+  return remarks.length > 0 ? `${claim} (${remarks.join(', ')})` : claim;
+}
+
+function describeDistance(cell: PlacedTheorem): string {
+  const { loose, vacuousInRun, iterationFactor } = cell.theorem.rate!;
+  if (vacuousInRun) return 'is vacuous';
+  if (loose) return 'is loose';
+  if (iterationFactor !== undefined)
+    return iterationFactor > 1 ? `needs ${iterationFactor} times the measured iterations` : 'has the measured rate';
+  return slackOf(cell) <= NEARLY_ATTAINED
+    ? `ends within a factor ${NEARLY_ATTAINED} of the curve`
+    : `ends ${numberText(slackOf(cell), 2)} times above the curve`;
+}
+
+/**
+ * Says in two sentences of HTML what is guaranteed for a method on the classes of losses, and how close its runs come.
+ */
+export function summarizeRow({ name, cells }: GridRow): string[] {
+  const placed = CLASS_COLUMNS.flatMap((_, i) =>
+    cells[i].slice(0, 1).map((theorem) => ({ method: name, setting: SETTINGS[i], theorem })),
+  );
+  const measured = placed.filter(({ theorem }) => theorem.rate && !theorem.rate.boundLabel && hasPassed(theorem));
+  const guarantees = byClass(placed, describeGuarantee).map(({ losses, text }) => `for ${losses}, ${text}`);
+  const distances = byClass(measured, describeDistance).map(
+    ({ losses, text }, i) => `${i === 0 ? 'the bound' : 'the one'} for ${losses} ${text}`,
+  );
+  return [
+    `${upper(guarantees.join('; '))}.`,
+    distances.length > 0 ? `In our runs, ${listOf(distances).join('')}.` : 'No run is drawn under an upper bound.',
+  ];
 }
