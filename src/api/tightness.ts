@@ -1,5 +1,6 @@
 /** Decides how close a bound is to being attained, by one rule for the report of `check` and the matchers. */
 
+import { maxOf } from '../common/arrays.js';
 import type { Verdict } from '../engines/testing/verdict.js';
 
 /** Returns whether a ratio measured/bound equals 1 up to a relative error of 1e-6. */
@@ -17,7 +18,7 @@ export function largestRatio({ claims, tightness, worstCases }: Verdict): number
   const exact = worstCases
     .filter(({ relaxationReason, isDifference }) => relaxationReason === undefined && !isDifference)
     .map(({ boundOverWorst }) => worstOverBound(boundOverWorst));
-  return Math.max(tightness?.ratio ?? 0, ...claims.map((claim) => claim.tightness ?? 0), ...exact);
+  return Math.max(tightness?.ratio ?? 0, maxOf(claims.map((claim) => claim.tightness ?? 0)), maxOf(exact));
 }
 
 export const allClaimsHold = ({ claims }: Verdict): boolean => claims.every(({ verdict }) => verdict === 'holds');

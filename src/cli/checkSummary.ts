@@ -2,6 +2,7 @@
 
 import { worstOverBound } from '../api/tightness.js';
 import { hasPassed, verdictStatus } from '../api/verdictStatus.js';
+import { maxOf } from '../common/arrays.js';
 import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../common/layout.js';
 import type { Verdict } from '../engines/testing/verdict.js';
 import { assertedClaims, countKilled, maxRatio, warnings } from '../output/format/evidence.js';
@@ -65,7 +66,7 @@ export function theoremTable(reports: readonly Report[]): string[] {
 function theoremRow(report: Report): TableCell[] {
   if (!('verdict' in report)) return [report.id, { text: 'ERROR', paint: red }, '-', '-', '-', '-'];
   const { verdict } = report;
-  const largest = (ratios: readonly number[]): string => (ratios.length > 0 ? formatRatio(Math.max(...ratios)) : '-');
+  const largest = (ratios: readonly number[]): string => (ratios.length > 0 ? formatRatio(maxOf(ratios)) : '-');
   // The details of an unexpected result are printed above the table.
   const { label } = headline(verdict);
   const text = {

@@ -2,6 +2,7 @@
 
 import { type SeedProblem, type SeedRange, type SeedSummary, seedProblems, summarizeSeeds } from '../api/seeds.js';
 import type { Task } from '../api/tasks.js';
+import { append } from '../common/arrays.js';
 import { formatError } from '../common/errors.js';
 import type { Verdict } from '../engines/testing/verdict.js';
 import { bold, columns } from '../output/format/table.js';
@@ -34,7 +35,7 @@ export async function checkSeeds(
     if ('value' in outcome && !first.has(id)) first.set(id, outcome.value);
     const added = seedProblems(id, seed, 'value' in outcome ? outcome.value : { error: outcome.error.message });
     finished++;
-    problems.push(...added);
+    append(problems, added);
     return added[0]?.kind ?? 'as expected';
   };
   const waiting = unfinished(tasks, results, (task, value) => onOutcome(task, { value }));

@@ -1,5 +1,7 @@
 /** Formats numbers and labeled rows for text reports: at most 100 columns and 6 significant digits. */
 
+import { maxOf } from './arrays.js';
+
 export const COLUMNS = 100;
 export const DIGITS = 6;
 
@@ -14,7 +16,7 @@ export type LabeledRow = readonly [label: string, ...paragraphs: (string | Verba
 /** Aligns the paragraphs of all rows in one column, to the right of their labels. */
 export function formatRows(rows: readonly LabeledRow[], indent: number, columns = COLUMNS): string[] {
   const visible = rows.filter((row) => row.length > 1);
-  const width = Math.max(0, ...visible.map(([label]) => label.length)) + 2;
+  const width = Math.max(0, maxOf(visible.map(([label]) => label.length))) + 2;
   return visible.flatMap(([label, ...paragraphs]) =>
     paragraphs
       .flatMap((text) => (typeof text === 'string' ? wrap(text, columns - indent - width) : [text.verbatim]))

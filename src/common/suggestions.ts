@@ -1,5 +1,7 @@
 /** Suggests corrections for mistyped names. */
 
+import { minOf } from './arrays.js';
+
 /**
  * Splits a text into distinct names that were written without an operator: 'hk' into h and k, 'etaL' into eta and L.
  */
@@ -52,7 +54,7 @@ export function similarNames(name: string, names: readonly string[]): string[] {
     const parts = [other, ...other.split('/')];
     const contained = plain.length > 1 && other.includes(plain);
     const distances = parts.map((part) => editDistance(plain.toLowerCase(), part.toLowerCase()));
-    return { other, score: contained ? 0 : Math.min(...distances) };
+    return { other, score: contained ? 0 : minOf(distances) };
   });
   scored.sort((a, b) => a.score - b.score);
   const typos = scored.filter(({ score }) => score <= maxEdits(plain));

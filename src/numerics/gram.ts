@@ -2,6 +2,7 @@
  * Gram matrices, and bounds on their eigenvalues that include rounding errors. Scenarios compute L and mu with these.
  */
 
+import { hypotOf } from '../common/arrays.js';
 import { largestEigenvalue, smallestEigenvalue } from './spectrum.js';
 
 type Rows = readonly (readonly number[])[];
@@ -75,5 +76,5 @@ export function safelyBelow(x: number): number {
 
 /** Returns an upper bound on the Euclidean norm of x. */
 export function lengthOf(x: readonly number[]): number {
-  return safelyAbove(Math.hypot(...x));
+  return safelyAbove(hypotOf(x));
 }

@@ -1,6 +1,7 @@
 /** The minimum-norm solution of a least-squares problem. */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
+import { maxOf } from '../common/arrays.js';
 import { dot } from './dot.js';
 
 /**
@@ -21,7 +22,7 @@ export function leastNorm(A: Matrix, b: readonly number[]): number[] {
 /** Applies the pseudoinverse of S to a column. Eigenvalues up to `tolerance` times the largest count as 0. */
 function solveSemidefinite(S: Matrix, right: Matrix, tolerance: number): Matrix {
   const { realEigenvalues, eigenvectorMatrix } = new EigenvalueDecomposition(S, { assumeSymmetric: true });
-  const cutoff = tolerance * Math.max(...realEigenvalues);
+  const cutoff = tolerance * maxOf(realEigenvalues);
   const solution = Matrix.zeros(S.rows, 1);
   realEigenvalues.forEach((value, j) => {
     if (value <= cutoff) return;

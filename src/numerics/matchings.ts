@@ -1,5 +1,7 @@
 /** Divides the links of a graph into matchings, chooses how often each is used, and draws them. */
+
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
+import { hypotOf, maxOf, minOf } from '../common/arrays.js';
 import { memoizeByText } from '../common/lazy.js';
 import type { Stream } from './random.js';
 import type { Scalar, Scalars } from './spaces/space.js';
@@ -93,7 +95,7 @@ export function optimizeRates(weights: Weights, m: number): number[] {
     const { value, vector } = fiedlerPair(weights, rates);
     if (value > LEAST_GAIN * best.value) best = { rates, value };
     const gradient = sumByMatching(weights, (i, j) => (vector[i] - vector[j]) ** 2);
-    const stepSize = MEAN_RATE / (Math.sqrt(k) * Math.hypot(...gradient));
+    const stepSize = MEAN_RATE / (Math.sqrt(k) * hypotOf(gradient));
     if (!Number.isFinite(stepSize)) break;
     const ascended = position.map((rate, j) => rate + stepSize * gradient[j]);
     position = project(ascended, caps, sum(equal));
@@ -124,9 +126,9 @@ function sumByMatching(weights: Weights, term: (i: number, j: number) => number)
 /** Returns the least eigenvalue of the expected Laplacian on the vectors with mean 0, and its eigenvector. */
 function fiedlerPair(weights: Weights, rates: readonly number[]): { value: number; vector: number[] } {
   // Adding a constant to all entries moves the eigenvalue of the constant vector above the others.
-  const shifted = laplacian(weights, (weight, matching) => weight * rates[matching]).add(2 * Math.max(...rates));
+  const shifted = laplacian(weights, (weight, matching) => weight * rates[matching]).add(2 * maxOf(rates));
   const { realEigenvalues, eigenvectorMatrix } = new EigenvalueDecomposition(shifted, { assumeSymmetric: true });
-  const value = Math.min(...realEigenvalues);
+  const value = minOf(realEigenvalues);
   return { value, vector: eigenvectorMatrix.getColumn(realEigenvalues.indexOf(value)) };
 }
 
@@ -134,7 +136,7 @@ function fiedlerPair(weights: Weights, rates: readonly number[]): { value: numbe
 function project(values: readonly number[], caps: readonly number[], budget: number): number[] {
   const lowered = (by: number): number[] => values.map((value, j) => Math.min(caps[j], Math.max(0, value - by)));
   let low = 0;
-  let high = Math.max(...values);
+  let high = maxOf(values);
   while (high - low > 1e-6) {
     const middle = (low + high) / 2;
     if (sum(lowered(middle)) > budget) low = middle;

@@ -1,6 +1,7 @@
 /** Eigenvalues of small float64 matrices, and the convergence rates of linear iterations. */
 
 import { EigenvalueDecomposition } from 'ml-matrix';
+import { maxOf } from '../common/arrays.js';
 import { dot } from './dot.js';
 import { pow } from './pow.js';
 
@@ -89,7 +90,7 @@ export interface SlowestMode {
 export function slowestMode(matrix: Rows): SlowestMode {
   const blocks = diagonalBlocks(matrix).map(balance);
   const rates = blocks.map(radiusWithoutFixedPoints);
-  const rate = Math.max(0, ...rates);
+  const rate = Math.max(0, maxOf(rates));
   const rounding = (): number => {
     const perturbed = (blocks[rates.indexOf(rate)] ?? []).map((row, i) =>
       // The sine gives a deterministic perturbation without symmetry. Diagonal entries such as 1 - eta*L have the
@@ -108,12 +109,12 @@ export function slowestMode(matrix: Rows): SlowestMode {
 function radiusWithoutFixedPoints(matrix: Rows): number {
   let change: Rows = matrix.map((row, i) => row.map((x, j) => x - Number(i === j)));
   if (!change.every((row) => row.every(Number.isFinite))) return Number.NaN;
-  const rounding = relativeRounding(matrix.length) * Math.max(1, ...matrix.map((row) => Math.sqrt(dot(row, row))));
+  const rounding = relativeRounding(matrix.length) * Math.max(1, maxOf(matrix.map((row) => Math.sqrt(dot(row, row)))));
   for (let basis = rowBasis(change, rounding); basis.length < change.length; basis = rowBasis(change, rounding)) {
     const images = basis.map((q) => change.map((row) => dot(row, q)));
     change = basis.map((q) => images.map((image) => dot(q, image)));
   }
-  return Math.max(0, ...eigenvaluesOf(change).map(([re, im]) => Math.hypot(1 + re, im)));
+  return Math.max(0, maxOf(eigenvaluesOf(change).map(([re, im]) => Math.hypot(1 + re, im))));
 }
 
 /**
@@ -129,7 +130,7 @@ function rowBasis(matrix: Rows, tolerance: number): number[][] {
   };
   while (rows.length > 0) {
     const squares = rows.map((row) => dot(row, row));
-    const [longest] = rows.splice(squares.indexOf(Math.max(...squares)), 1);
+    const [longest] = rows.splice(squares.indexOf(maxOf(squares)), 1);
     // A second projection restores orthogonality for a row that was nearly dependent.
     for (const q of basis) projectOut(longest, q);
     const length = Math.sqrt(dot(longest, longest));

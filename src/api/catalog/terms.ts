@@ -1,6 +1,7 @@
 /** Splits a query or an indexed text into search terms: word stems, known phrases and formulas. */
 
 import { stemmer } from 'stemmer';
+import { maxOf } from '../../common/arrays.js';
 import { boundTerms } from './boundTerms.js';
 import { formulaAt, toAscii } from './formula.js';
 import { plainText } from './plainText.js';
@@ -121,7 +122,7 @@ for (const [group, names] of SYNONYMS.entries())
   for (const phrase of new Set(names.map((name) => stemsOf(name).join(' '))))
     synonymGroups.set(phrase, [...(synonymGroups.get(phrase) ?? []), `#${group}`]);
 const vocabulary = new Set([...synonymGroups.keys()].flatMap((phrase) => phrase.split(' ')));
-const MAX_PHRASE_LENGTH = Math.max(...[...synonymGroups.keys()].map((phrase) => phrase.split(' ').length));
+const MAX_PHRASE_LENGTH = maxOf([...synonymGroups.keys()].map((phrase) => phrase.split(' ').length));
 
 /**
  * Matches the longest known phrases from left to right, so 'stochastic gradient descent' does not count as 'gradient

@@ -7,6 +7,7 @@ import {
   builtins as findBuiltins,
   scenarioCoverage,
 } from '../../api/builtins.js';
+import { maxOf } from '../../common/arrays.js';
 import { didYouMean } from '../../common/suggestions.js';
 import { bold, dim, wrapped } from '../../output/format/table.js';
 import { findInHandbook } from '../handbook.js';
@@ -73,7 +74,7 @@ const WIDTH = 116;
 const COLUMN = 30;
 
 function section(kind: Builtin['kind'], rows: readonly Builtin[]): string {
-  const width = Math.min(COLUMN, Math.max(...rows.map(({ name }) => name.length)));
+  const width = Math.min(COLUMN, maxOf(rows.map(({ name }) => name.length)));
   const lines = rows.map(({ name, description, unit }) => {
     const text = `${description}${unit && unit !== '1' ? ` [${unit}]` : ''}`
       .split('\n')

@@ -5,6 +5,7 @@ import { hasPlaceholders } from '../../api/check.js';
 import { checkScenario } from '../../api/checkScenario.js';
 import type { Shard } from '../../api/tasks.js';
 import { listTasks, selectShard, type WorkPlan } from '../../api/tasks.js';
+import { append } from '../../common/arrays.js';
 import { formatError } from '../../common/errors.js';
 import type { Verdict } from '../../engines/testing/verdict.js';
 import type { Level } from '../../model/simulation/effort.js';
@@ -88,7 +89,7 @@ async function checkArguments(args: string[], options: Options, cases: JUnitCase
       checkReport(reports, { ...options, workspace, seconds, total: ids.length, left }),
     );
   }
-  cases.push(...reports.map(junitCase), ...incompleteCases(left));
+  append(cases, [...reports.map(junitCase), ...incompleteCases(left)]);
   await plot?.(verdictsOf(reports));
   if (checked.failure) stderr().write(`${formatError(checked.failure)}\n`);
   printIncomplete(left, options, checked.unfinished);

@@ -3,6 +3,7 @@
 import type { ListEntry } from '../../api/catalog/listEntry.js';
 import { namesSurvey } from '../../api/catalog/surveySources.js';
 import { countEvidence, type ListResult, list as listTheorems } from '../../api/list.js';
+import { maxOf } from '../../common/arrays.js';
 import { COLUMNS } from '../../common/layout.js';
 import { bold, dim, wrapped } from '../../output/format/table.js';
 import { handbook } from '../handbook.js';
@@ -52,7 +53,7 @@ async function fromFiles(args: readonly string[]): Promise<Listing> {
 /** Formats the counts as a Markdown table. */
 function countsTable(entries: readonly ListEntry[]): string {
   const rows = countEvidence(entries).map(({ label, count }) => [label, String(count)]);
-  const width = Math.max(...rows.map(([label]) => label.length));
+  const width = maxOf(rows.map(([label]) => label.length));
   return [['theorems', ''], ['-'.repeat(width), '---:'], ...rows]
     .map(([label, count]) => `| ${label.padEnd(width)} | ${count.padStart(4)} |`)
     .join('\n');

@@ -1,5 +1,6 @@
 /** Joins the verdicts on the parts of a theorem, which were checked separately. */
 
+import { maxOf } from '../../common/arrays.js';
 import { STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.js';
 import { worstOrder } from '../testing/asymptoticClaims.js';
 import { counterexampleFields, counterexamplesOf } from '../testing/counterexample.js';
@@ -93,7 +94,7 @@ function joinSearches(records: readonly SearchRecord[]): SearchRecord | undefine
   const skipped = sum(records.map((record) => record.skipped ?? 0));
   return {
     ...largestSizes(records),
-    families: Math.max(...records.map(({ families }) => families)),
+    families: maxOf(records.map(({ families }) => families)),
     trials: sum(records.map(({ trials }) => trials)),
     maxRatio: largest(records.map(({ maxRatio }) => maxRatio)),
     ...(skipped > 0 && { skipped }),
@@ -114,7 +115,7 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 
 function largest(values: readonly (number | null)[]): number | null {
   const known = values.filter((value) => value !== null);
-  return known.length > 0 ? Math.max(...known) : null;
+  return known.length > 0 ? maxOf(known) : null;
 }
 
 function union<T>(lists: readonly (readonly T[] | undefined)[]): T[] | undefined {

@@ -3,6 +3,7 @@
  * the best value of the parameter c.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { UnsupportedError } from '../../common/errors.js';
 import { steps } from '../../common/pluralize.js';
 import { formulaText } from '../../language/print/formula.js';
@@ -92,5 +93,5 @@ function outcomeAt(points: readonly ExtremePoint[], right: number, is: WorstCase
 
 function extremeRatio(points: readonly ExtremePoint[], right: number, is: WorstCaseClaim['is']): number {
   const ratios = points.map(({ worst, right: sides }) => (is === '>=' ? sides[right] / worst : worst / sides[right]));
-  return Math.max(...ratios);
+  return maxOf(ratios);
 }

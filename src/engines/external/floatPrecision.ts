@@ -1,5 +1,6 @@
 /** Detects the floating-point format in which an optimizer keeps or prints its weights. */
 
+import { maxOf } from '../../common/arrays.js';
 import { pow } from '../../numerics/pow.js';
 
 /** A binary floating-point format that is shorter than float64. */
@@ -35,7 +36,7 @@ export function formatOf(weights: readonly number[]): NumberFormat | undefined {
  * Estimates the relative spacing of an optimizer's weights, from values that would use all digits in exact arithmetic.
  */
 export function spacingOf(weights: readonly number[]): number {
-  const digits = Math.max(1, ...weights.map((x) => x.toExponential().replace(/e.*|\D/g, '').length));
+  const digits = Math.max(1, maxOf(weights.map((x) => x.toExponential().replace(/e.*|\D/g, '').length)));
   // Nine digits identify a float32, so programs in single precision often print no more.
   const bits = formatOf(weights)?.bits ?? (digits <= 9 ? FORMATS.float32.bits : 52);
   return Math.max(pow(2, -bits), pow(10, 1 - digits));

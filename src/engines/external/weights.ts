@@ -1,5 +1,7 @@
 /** The weights that an external optimizer returns, and their comparison. */
 
+import { maxOf } from '../../common/arrays.js';
+
 /** Initial weights and a sequence of gradients that does not depend on the weights. */
 export interface OpenRun {
   readonly start: readonly number[];
@@ -16,7 +18,7 @@ export type RunWeights = readonly (readonly number[])[];
  * @param tolerance - The allowed distance, in units of the longest step so far.
  */
 export function differsFrom(observed: RunWeights, start: readonly number[], tolerance: number) {
-  const maxNorm = (x: readonly number[]): number => Math.max(...x.map(Math.abs));
+  const maxNorm = (x: readonly number[]): number => maxOf(x.map(Math.abs));
   let previous = start;
   let longestStep = 0;
   return (x: readonly number[], k: number): boolean => {

@@ -6,6 +6,7 @@
  * features, which are derived quantities with a symbol of their own (`features.ts`).
  */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { isApply } from '../../language/ir/traverse.js';
@@ -151,7 +152,7 @@ export function commonFields(
   };
 }
 
-const rangeOf = (values: readonly number[]): [number, number] => [Math.min(...values), Math.max(...values)];
+const rangeOf = (values: readonly number[]): [number, number] => [minOf(values), maxOf(values)];
 
 /** Prints a formula in the symbols of a question's theorem. */
 export const printed = (formula: Expr, { underTest }: Pick<Question, 'underTest'>): string =>

@@ -4,6 +4,7 @@
  * `ask` first fits a formula in k to the factor that each horizon needs. The answer is the supremum of that formula.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import type { Question } from './query.js';
@@ -43,7 +44,7 @@ export function leastConstant(formula: Expr, space: SampleSpace): { readonly tre
     const before = all.at(-2)!;
     if (!(Math.abs(last - before) <= CONVERGED * Math.abs(last)) && last > before)
       return { why: 'no constant makes the bound hold for every k' };
-    values.push(Math.max(...all.filter(Number.isFinite)));
+    values.push(maxOf(all.filter(Number.isFinite)));
   }
   const found = new FormulaFinder({ variables, points, values }).formula();
   return found ? { tree: found.tree } : { why: 'the smallest constant has no simple formula' };

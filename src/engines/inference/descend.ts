@@ -1,5 +1,6 @@
 /** A trust-region cutting-plane method for the maximum of smooth functions. */
 
+import { maxOf } from '../../common/arrays.js';
 import type { Constraint, LinearForm } from '../../numerics/sdp/sdp.js';
 import { solveSdp } from '../../numerics/sdp/solve.js';
 
@@ -62,7 +63,7 @@ export function descend(
 }
 
 const distance = (x: readonly number[], y: readonly number[]): number =>
-  Math.max(...x.map((coordinate, i) => Math.abs(coordinate - y[i])));
+  maxOf(x.map((coordinate, i) => Math.abs(coordinate - y[i])));
 
 /**
  * Minimizes the model by a linear program. Its variables are the step relative to the radius, the model value, and the

@@ -6,6 +6,7 @@
  * size of a formula is roughly its number of symbols and numerals.
  */
 
+import { append } from '../../common/arrays.js';
 import { literal } from '../../language/ir/build.js';
 import { withValue } from '../../language/ir/formula.js';
 import { areFinite, type Feature, sumOf } from './features.js';
@@ -144,7 +145,7 @@ export function fitted(
       return { found: isSame ? rate : found, tests: heldOut.length, features: options.features ?? [] };
     }
     if (heldOut[mismatch].value === 0) return undefined;
-    used.push(...heldOut.splice(mismatch, 1));
+    append(used, heldOut.splice(mismatch, 1));
   }
   return undefined;
 }

@@ -1,5 +1,6 @@
 /** Runs a theorem's method on functions of one variable, which often attain the worst case. */
 
+import { maxOf } from '../../common/arrays.js';
 import type { Measure } from '../../model/definitions/measure.js';
 import { l1Norm } from '../../model/problems/functions/l1Norm.js';
 import type { Objective, Problem } from '../../model/problems/problem.js';
@@ -87,6 +88,6 @@ const RESOLUTION = 1e-9;
 export function argmaxOn(value: (x: number) => number, from: number, to: number): number {
   const width = (to - from) / GRID_INTERVALS;
   const values = Array.from({ length: GRID_INTERVALS + 1 }, (_, i) => value(from + i * width));
-  const best = from + values.indexOf(Math.max(...values)) * width;
+  const best = from + values.indexOf(maxOf(values)) * width;
   return goldenSection((x) => -value(x), Math.max(from, best - width), Math.min(to, best + width), RESOLUTION);
 }

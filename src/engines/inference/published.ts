@@ -1,5 +1,6 @@
 /** Compares the bound that a theorem states with the worst cases that `ask` has computed for it. */
 
+import { maxOf } from '../../common/arrays.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { confirmedVerdict } from '../pep/compareWithBound.js';
 import type { Symbols } from '../pep/query/symbols.js';
@@ -30,7 +31,7 @@ export function comparePublished(question: Question, answer: Answer, displayName
     ...answer,
     published: {
       bound: printed(bound, question),
-      slack: Math.max(...ratios),
+      slack: maxOf(ratios),
       verdict,
       expected,
       tight,

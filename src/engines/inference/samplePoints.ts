@@ -6,6 +6,7 @@
  * fixed at their default values. A point has the values of all these symbols.
  */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { InstanceError } from '../../common/errors.js';
 import { type Dimension, isPure } from '../../language/ir/dimension.js';
 import { freeSymbols, numeralValue } from '../../language/ir/formula.js';
@@ -285,7 +286,7 @@ export class SampleSpace {
     return Object.entries(this.underTest.theorem.parameters).flatMap(([name, rule]) => {
       const isCount =
         rule.kind === 'choice'
-          ? rule.values.every(Number.isInteger) && Math.max(...rule.values) > 1
+          ? rule.values.every(Number.isInteger) && maxOf(rule.values) > 1
           : rule.kind === 'range' && rule.isInteger;
       return isCount && this.fixed[name] <= 1 ? [name] : [];
     });
@@ -305,7 +306,7 @@ export class SampleSpace {
     const narrow = this.options.narrow?.[name];
     if (narrow) return narrow;
     if (!('kind' in range)) return range;
-    if (range.kind === 'choice') return [Math.min(...range.values), Math.max(...range.values)];
+    if (range.kind === 'choice') return [minOf(range.values), maxOf(range.values)];
     const symbols = this.symbolsAt(point, 1);
     const from = valueIn(range.low, symbols);
     const to = valueIn(range.high, symbols);

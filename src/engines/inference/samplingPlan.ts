@@ -6,6 +6,7 @@
  * the points at which every parameter is near an end of its range (`samplePoints.ts`).
  */
 
+import { append } from '../../common/arrays.js';
 import type { Feature } from './features.js';
 import type { Samples } from './regression/samples.js';
 import type { SampleSpace } from './samplePoints.js';
@@ -85,7 +86,7 @@ export function* surveyed(values: ValueSource, space: SampleSpace): Generator<Ob
     if (found) tests.push(found);
   }
   // There must be held-out values.
-  if (tests.length === 0) tests.push(...training.splice(training.length > MIN_VALUES ? -2 : -1));
+  if (tests.length === 0) append(tests, training.splice(training.length > MIN_VALUES ? -2 : -1));
   return { training, tests };
 }
 

@@ -5,6 +5,7 @@
  * and T is fitted to them. A point has the values of the other symbols, such as mu.
  */
 
+import { minOf } from '../../common/arrays.js';
 import { freeSymbols, symbolic } from '../../language/ir/formula.js';
 import type { Symbols } from '../pep/query/symbols.js';
 import { type Answer, commonFields, defaultPoint, printed, upperBoundOf, withHorizon, withUnits } from './answer.js';
@@ -109,7 +110,7 @@ export function* answerSchedule(
     where: validWhere({ found: found[0].found, features: [] }, [], space),
     symbols: hasLength ? { [printed(symbolic('T'), question)]: 'the number of steps' } : {},
     points: all.reduce((count, { values }) => count + values[0].length, 0),
-    tests: Math.min(...found.map(({ tests }) => tests)),
+    tests: minOf(found.map(({ tests }) => tests)),
   };
 }
 

@@ -6,6 +6,7 @@
  * other values of the normalized symbols.
  */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols, soleSymbol } from '../../language/ir/formula.js';
 import { unknownIn } from '../../language/ir/solve.js';
@@ -51,7 +52,7 @@ export function validWhere(
     ...narrowed,
     // A restriction such as mu = 0.1 is relative to L = 1, so the normalized symbols are then restricted too.
     ...(narrowed.some(([name]) => space.hasUnit(name)) ? space.units.names : unscalable).map((name) => [name, [1, 1]]),
-    ...(isOnlyForSampledK ? [['k', [Math.min(...steps), Math.max(...steps)]]] : []),
+    ...(isOnlyForSampledK ? [['k', [minOf(steps), maxOf(steps)]]] : []),
   ];
   return all.length > 0 ? Object.fromEntries(all) : undefined;
 }

@@ -1,5 +1,6 @@
 /** Compares computed worst cases with the bound of their claim, up to the accuracy of the solver. */
 
+import { maxOf } from '../../common/arrays.js';
 import { UnsupportedError } from '../../common/errors.js';
 import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import type { WorstCaseResult } from '../testing/worstCaseStage.js';
@@ -87,6 +88,6 @@ export function isTightening(answers: readonly SolvedWorstCase[]): boolean {
 
 /** Whether some worst case is close to its bound, and none above it. */
 export function isNearlyTight(answers: readonly SolvedWorstCase[]): boolean {
-  const largest = Math.max(...answers.map(ratioToBound));
+  const largest = maxOf(answers.map(ratioToBound));
   return largest > NEARLY_TIGHT && largest <= 1 + ACCURACY;
 }

@@ -6,6 +6,7 @@
  * may exceed the true worst case. A violation counts only with a witness: a function on which a run exceeds the bound.
  */
 
+import { append, maxOf } from '../../common/arrays.js';
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { steps } from '../../common/pluralize.js';
 import type { Level } from '../../model/simulation/effort.js';
@@ -239,7 +240,7 @@ function compareOnGrids(underTest: TheoremUnderTest, claim: number, level: Level
   if (all.length === 0) return { why };
   if (level === 'default')
     for (const grid of furtherGrids(underTest, claim, all))
-      all.push(...solveOnGrid(underTest, claim, grid, ROUGH).answers);
+      append(all, solveOnGrid(underTest, claim, grid, ROUGH).answers);
   const modelError = findInfeasibleRun(underTest, claim) ?? findContradiction(all.map(({ worst }) => worst));
   if (modelError) return { verdict: 'inconclusive', worst: [], modelError };
 
@@ -346,7 +347,7 @@ function earliestViolation(
 ): { readonly found: SolvedWorstCase; readonly witness: TestCase } | undefined {
   const satisfied = answers.filter(({ worst }) => verdictOf(worst) === 'holds').map(({ worst }) => worst.horizon);
   let above = violated.horizon;
-  let below = Math.max(underTest.theorem.horizon[0] - 1, 0, ...satisfied.filter((horizon) => horizon < above));
+  let below = Math.max(underTest.theorem.horizon[0] - 1, 0, maxOf(satisfied.filter((horizon) => horizon < above)));
   let best: { found: SolvedWorstCase; witness: TestCase } | undefined;
   while (above - below > 1) {
     const middle = Math.floor((above + below) / 2);

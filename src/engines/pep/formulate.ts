@@ -25,6 +25,7 @@
  * In the inner products it is linear, and every positive semidefinite matrix is a Gram matrix in some dimension.
  */
 
+import { append } from '../../common/arrays.js';
 import { UnsupportedError } from '../../common/errors.js';
 import type { Oracle } from '../../model/problems/oracle.js';
 import type { Problem } from '../../model/problems/problem.js';
@@ -121,7 +122,7 @@ export function pose(
   const interpolation = interpolationConditions(problem, unknownFunctions, finiteSum.conditions);
   const conditions = [...imposed, ...withinMemory(underTest.id, horizon, pairCount, interpolation)];
   const namedFunctions = unknownFunctions.filter((func) => func.symbol in functions.namedSums);
-  conditions.push(...pinnedValues(namedFunctions, [...goalForms, ...formsOf(conditions)]));
+  append(conditions, pinnedValues(namedFunctions, [...goalForms, ...formsOf(conditions)]));
 
   // If the right side depends on the run too, the objective is the difference of the sides, or their ratio.
   const unnormalized = { objective, conditions };

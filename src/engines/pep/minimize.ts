@@ -1,5 +1,6 @@
 /** Minimizes the worst case over one constant parameter. */
 
+import { minOf } from '../../common/arrays.js';
 import { InstanceError, UnsupportedError } from '../../common/errors.js';
 import { didYouMean } from '../../common/suggestions.js';
 import { freeSymbols } from '../../language/ir/formula.js';
@@ -72,7 +73,7 @@ export function minimize(
   };
   const { points, range, logarithmic, discrete } = scanned(rule, symbols);
   const costs = points.map(cost);
-  const first = costs.indexOf(Math.min(...costs));
+  const first = costs.indexOf(minOf(costs));
   if (!Number.isFinite(costs[first]))
     throw (
       failure ?? new UnsupportedError(`the worst case is finite at none of ${points.length} values of ${parameter}`)

@@ -1,5 +1,6 @@
 /** Writes functions of a region's coordinates as formulas in the symbols of the theorem. */
 
+import { minOf } from '../../common/arrays.js';
 import { COUNTER, HORIZON, NOW, reference } from '../../language/ir/build.js';
 import type { Expr, Notation } from '../../language/ir/nodes.js';
 import * as IR from '../../language/ir/traverse.js';
@@ -72,7 +73,7 @@ export function polynomialText(p: P.Polynomial, nameOf: (variable: number) => st
 export function fractionText({ numerator, integer, factors }: Fraction, nameOf: (variable: number) => string): string {
   if (numerator.size === 0) return '0';
   const lowest = P.variablesOf(numerator).reduce(
-    (sum, i) => sum + P.monomial(i, Math.min(...[...numerator.keys()].map((powers) => P.exponentOf(powers, i)))),
+    (sum, i) => sum + P.monomial(i, minOf([...numerator.keys()].map((powers) => P.exponentOf(powers, i)))),
     0n,
   );
   const common = P.term(lowest, P.content(numerator) * ([...numerator.values()].every((c) => c < 0n) ? -1n : 1n));

@@ -1,5 +1,6 @@
 /** Turns a classifier on real data into a problem, with certified constants or with constants from a pilot run. */
 
+import { maxOf } from '../../common/arrays.js';
 import { UnsupportedError } from '../../common/errors.js';
 import type { Noise, Objective, Problem } from '../../model/problems/problem.js';
 import { at, fixedScenario, type ScenarioInstance } from '../../model/problems/scenario.js';
@@ -72,7 +73,7 @@ function buildPopulation(data: LabeledData, model: ModelName): ScenarioInstance 
       float64: () => ({ value: (x) => loss(x, [i]), gradient: (x, out) => void loss(x, [i], out) }),
     }),
   );
-  const longest = MARGIN * Math.max(...data.rows.map(norm));
+  const longest = MARGIN * maxOf(data.rows.map(norm));
   const facts = {
     'finite-sum': [n],
     'convex@each': [],

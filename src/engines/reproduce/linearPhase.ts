@@ -15,6 +15,7 @@
  * depends on T. So `isStraight` also compares the slopes on both halves of that range, which differ by a third.
  */
 
+import { minOf } from '../../common/arrays.js';
 import { mean } from '../../model/library/computations/vectors.js';
 import { fitLine } from '../../numerics/fitLine.js';
 import { halvesOf, type Point } from './fit.js';
@@ -116,7 +117,7 @@ export function isStraight(phase: LinearPhase, interval = 0): boolean {
   const errors = halvesOf(tested).map((half) => standardErrorOfSlope(half, floor));
   // In a curve that never rises, the error of one half may come from a kink.
   const swings = tested.some(({ measured }, i) => measured > tested[i - 1]?.measured);
-  const scatter = LEVEL.deviations * (swings ? mean(errors) : Math.min(...errors));
+  const scatter = LEVEL.deviations * (swings ? mean(errors) : minOf(errors));
   const tolerance =
     (floor === undefined ? TOLERANCE : TOLERANCE_ABOVE_FLOOR) * Math.abs(slope) + Math.max(scatter, interval || 0);
   // The slope of a sum of exponentials changes in proportion to its fall, so every such sum is straight for a while.

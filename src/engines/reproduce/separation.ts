@@ -3,6 +3,7 @@
  * point, and the ablation ends clearly above it. An excess is reported at once. `check` confirms it in high precision.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { CURVE_RESOLUTION } from '../../model/simulation/tolerances.js';
 import type { Experiment } from './definition.js';
 import { exceedsBound, type Point, type Samples, type Statistic, standardError, summarize } from './fit.js';
@@ -42,7 +43,7 @@ export function compareWithBound(
   const points = samples.map((runs) => summarize(runs, statistic));
   const sizes = points.map(({ measured }) => Math.abs(measured)).filter(Number.isFinite);
   // A count of iterations has no rounding error, and its target is far above that of the left side.
-  const resolution = spec.stepsTo ? 0 : CURVE_RESOLUTION * Math.max(initial, ...sizes);
+  const resolution = spec.stepsTo ? 0 : CURVE_RESOLUTION * Math.max(initial, maxOf(sizes));
   const at = (i: number): string => `at ${spec.against ?? swept} = ${short(points[i].x)}`;
   const values = (i: number): string => `${short(points[i].measured)}, but the bound is ${short(points[i].bound)}`;
   const describe = (i: number): string =>

@@ -3,6 +3,7 @@
  * [0, 1]. A random local search stalls in many variables, and never gets close enough to an unstable point of the
  * method, near which a small change of the start has a large effect.
  */
+import { maxOf } from '../../common/arrays.js';
 import { AXES } from '../../model/problems/assumption.js';
 import type { GeneratorForm } from '../../model/problems/generators.js';
 import { admissible } from '../../model/simulation/admissibility.js';
@@ -42,7 +43,7 @@ export function ascend(underTest: TheoremUnderTest, start: TestCase, objective: 
   for (let step = FIRST_STEP; step > SMALLEST_STEP && objective.canAfford(current.x.length + 2); ) {
     const difference = Math.min(DIFFERENCE, step / 64);
     const gradient = projectedGradient(current, difference, evaluate);
-    const steepest = Math.max(...gradient.map(Math.abs));
+    const steepest = maxOf(gradient.map(Math.abs));
     if (!(steepest > 0 && Number.isFinite(steepest))) break;
     const direction = gradient.map((slope) => slope / steepest);
     const found = lineSearch(current, direction, step, evaluate);

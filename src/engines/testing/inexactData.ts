@@ -6,6 +6,7 @@
  * natural scale.
  */
 
+import { hypotOf } from '../../common/arrays.js';
 import { COUNT } from '../../language/ir/build.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import type { Measurements } from '../../model/definitions/theorem.js';
@@ -45,7 +46,7 @@ export function hasExactSolution(underTest: TheoremUnderTest, { instance }: Test
   const A = preciseField;
   const f = objective?.inArithmetic?.(A);
   if (!f || !minimizer || minimum === undefined) return true;
-  const norm = (values: readonly Scalar[]): number => Math.hypot(...values.map(A.toNumber));
+  const norm = (values: readonly Scalar[]): number => hypotOf(values.map(A.toNumber));
   const x = minimizer.map(A.of);
   const x0 = start!.map(A.of);
   const value = A.add(f.value(x), proximal?.value(A, x) ?? A.of(0));

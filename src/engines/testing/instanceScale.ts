@@ -1,5 +1,6 @@
 /** Estimates the natural size of a quantity on an instance, which determines its rounding error. */
 
+import { hypotOf, maxOf } from '../../common/arrays.js';
 import { UnitError, unitsOf } from '../../language/check/units.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import type { Objective } from '../../model/problems/problem.js';
@@ -20,7 +21,7 @@ export function instanceScale(underTest: TheoremUnderTest, { left }: Claim, { in
   if (unit === 'zero' || (unit.F === 0 && unit.X <= 0)) return 0;
   const { smooth, lipschitz } = factsOf(underTest.library, setup);
   const pulls = smooth ? components.map((component) => gradientNorm(component, start) / smooth[0]) : [];
-  const length = Math.hypot(...start, ...minimizer) + Math.max(0, ...pulls);
+  const length = hypotOf([...start, ...minimizer]) + Math.max(0, maxOf(pulls));
   const value = smooth ? smooth[0] * length ** 2 : lipschitz ? lipschitz[0] * length : 0;
   const size = pow(value, unit.F) * pow(length, unit.X);
   return Number.isFinite(size) ? size : 0;
@@ -29,7 +30,7 @@ export function instanceScale(underTest: TheoremUnderTest, { left }: Claim, { in
 function gradientNorm(component: Objective, at: readonly number[]): number {
   const gradient = new Float64Array(component.dim);
   component.float64(plainKernels).gradient(Float64Array.from(at), gradient);
-  return Math.hypot(...gradient);
+  return hypotOf(gradient);
 }
 
 /** A side whose terms have different units has no scale. */

@@ -26,6 +26,7 @@
  * 0.1.
  */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { DefinitionError } from '../../common/errors.js';
 import { literal } from '../../language/ir/build.js';
 import { compile, freeSymbols } from '../../language/ir/formula.js';
@@ -251,7 +252,7 @@ function estimateRounding(context: CellContext, { index, bound, firstRun, second
   const firstLeft = leftSide(firstRun);
   const secondLeft = leftSide(secondRun);
   const leftSides = ensemble.rows(0).map((row) => leftSide(rowScope(ensemble.scope, row, floatField)));
-  const largestLeft = Math.max(0, ...leftSides.map(finiteMagnitude));
+  const largestLeft = Math.max(0, maxOf(leftSides.map(finiteMagnitude)));
   const declaredScale = Math.abs(floatValue(claim.scale ?? NO_SCALE, firstRun));
   // The largest of three estimates: from this row, from the whole first run, and from that run's own error estimates.
   const floor = Math.max(
@@ -359,7 +360,7 @@ function termAtLeastMean(
   const totals = Array.from({ length: last - lag - first + 1 }, (_, j) =>
     Array.from({ length: PILOT_RUNS }, (__, run) => at(run, first + j)).reduce((sum, value) => sum + value),
   );
-  const best = first + Math.max(0, totals.indexOf(Math.min(...totals)));
+  const best = first + Math.max(0, totals.indexOf(minOf(totals)));
   return (run: number): number => at(run, best);
 }
 

@@ -22,6 +22,7 @@
  * refines the best test cases by gradient ascent.
  */
 
+import { append, maxOf } from '../../common/arrays.js';
 import { countWork, isOutOfWork, WORK_PER_TEST_CASE } from '../../common/work.js';
 import { type Claim, isQualitativeLimit } from '../../model/definitions/claim.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
@@ -270,7 +271,10 @@ class Search {
     for (const combination of all) if (!chosen.includes(combination)) this.omitted.add(combination.name);
     const minNiches = half === undefined ? MIN_NICHES : MIN_NICHES / 2;
     for (let copies = 0; copies * chosen.length < minNiches; copies++)
-      this.niches.push(...chosen.map((combination) => ({ name: combination.name, combination })));
+      append(
+        this.niches,
+        chosen.map((combination) => ({ name: combination.name, combination })),
+      );
   }
 
   run(): Searched {
@@ -424,7 +428,7 @@ class Search {
     const arrayLengths = Object.values(counts ? {} : Object(instance.own)).map((field) =>
       Array.isArray(field) ? field.length : 0,
     );
-    sizes.maxDimension = Math.max(sizes.maxDimension, setup?.problem?.dim ?? 0, ...arrayLengths);
+    sizes.maxDimension = Math.max(sizes.maxDimension, setup?.problem?.dim ?? 0, maxOf(arrayLengths));
   }
 
   private get minHorizon(): number {
@@ -452,7 +456,7 @@ class Search {
       groups.set(group, [...(groups.get(group) ?? []), climber]);
     }
     const all = [...groups.values()];
-    const longest = Math.max(0, ...all.map(({ length }) => length));
+    const longest = Math.max(0, maxOf(all.map(({ length }) => length)));
     return Array.from({ length: longest }, (_, i) => all.flatMap((group) => group[i] ?? []))
       .flat()
       .slice(0, count);

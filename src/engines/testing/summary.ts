@@ -3,6 +3,7 @@
  * and the statistics.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
 import type { Effort } from '../../model/simulation/effort.js';
@@ -51,7 +52,7 @@ export function tightnessOf(
   // A tail bound is usually tightest on instances that are too large to enumerate.
   const usesSamples = exact.length === 0 || claim.quantifier.kind === 'with-probability';
   const ratios = (usesSamples ? [...exact, ...means] : exact).concat(farRatio ?? []);
-  return ratios.length === 0 ? null : finite(Math.max(...ratios));
+  return ratios.length === 0 ? null : finite(maxOf(ratios));
 }
 
 /**
@@ -107,7 +108,7 @@ export function statisticsOf(results: readonly ClaimResult[], { alpha }: Effort)
   );
   if (sampled.length === 0) return { logEValue: null, level: null, runs };
   return {
-    logEValue: finite(Math.max(-Number.MAX_VALUE, ...sampled.map(({ logE }) => logE))),
+    logEValue: finite(Math.max(-Number.MAX_VALUE, maxOf(sampled.map(({ logE }) => logE)))),
     level: alpha,
     runs,
     intervals: sampled.flatMap(({ intervals, claim }) => intervals.map((interval) => ({ ...interval, claim }))),

@@ -1,5 +1,6 @@
 /** Lists the ranges in which a theorem was tested, if they are narrower than its hypotheses. */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { userName } from '../../language/ir/symbols.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
 import { writtenText } from '../../model/simulation/describe.js';
@@ -30,7 +31,7 @@ export function listTestedRanges(theorem: Theorem, { record, unbounded = [] }: S
 function commonExtent(name: string, results: readonly ClaimSearchResult[]): TestedRange['searched'] {
   const extents = results.flatMap(({ extents = [] }) => [...extents].filter(([symbol]) => userName(symbol) === name));
   if (extents.length === 0 || extents.length < results.length) return undefined;
-  const min = Math.max(...extents.map(([, [low]]) => low));
-  const max = Math.min(...extents.map(([, [, high]]) => high));
+  const min = maxOf(extents.map(([, [low]]) => low));
+  const max = minOf(extents.map(([, [, high]]) => high));
   return min < max ? { min, max } : undefined;
 }

@@ -1,5 +1,6 @@
 /** Checks a claim, and splits it into its two sides, its condition, and the sense in which it holds. */
 
+import { maxOf } from '../../common/arrays.js';
 import { apply, COUNTER, conjunction, HORIZON, literal, magnitude, NOW, reference } from '../ir/build.js';
 import type { Expr, ExprOf, Reference } from '../ir/nodes.js';
 import { isRandom, isRandomNode } from '../ir/randomness.js';
@@ -182,8 +183,7 @@ const expectationsIn = (expr: Expr): Expr[] => (isExpectation(expr) ? [expr] : e
 const isConditional = (expr: Expr): boolean => expr.op === 'statistic' && expr.isConditional === true;
 
 /** Returns the largest c such that one of the expressions needs k + c iterations. */
-const lastIterationOf = (parts: readonly Expr[]): number =>
-  Math.max(...parts.map((part) => availableAfter(part).offset));
+const lastIterationOf = (parts: readonly Expr[]): number => maxOf(parts.map((part) => availableAfter(part).offset));
 
 /** Requires the terms outside the expectations to be known before iteration k + `last` is complete. */
 function expectKnownBefore(expr: Expr, last: number): void {

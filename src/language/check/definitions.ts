@@ -1,5 +1,6 @@
 /** Checks the entries of `where`: named expressions, families such as `x_{t+1}`, functions, and random variables. */
 
+import { minOf } from '../../common/arrays.js';
 import { COUNTER, literal, NOWHERE, reference, TIME, variable } from '../ir/build.js';
 import type { Axis, DefinedFunction, Equation, Expr, Type, Variable } from '../ir/nodes.js';
 import { impliedSizes, usesOf } from '../ir/ranges.js';
@@ -362,7 +363,7 @@ function axesOf(entries: readonly Entry[]): Axis[] {
   return rule.patterns.map((pattern, axis) => {
     const starts = entries.flatMap(({ patterns: { [axis]: own } }) => (typeof own === 'number' ? own : []));
     const { offset, size } = pattern as Exclude<Pattern, number>;
-    if (starts.length > 0) return { first: Math.min(...starts) };
+    if (starts.length > 0) return { first: minOf(starts) };
     return offset > 0 || size ? { first: Math.max(offset, 1) } : {};
   });
 }

@@ -1,5 +1,6 @@
 /** Checks an objective that a theorem defines by a formula, and infers its dimension. */
 
+import { maxOf } from '../../common/arrays.js';
 import { FormulaError } from '../../common/errors.js';
 import { DIMENSION, literal, POINT, reference, SCALAR, variable } from '../ir/build.js';
 import { expand } from '../ir/expand.js';
@@ -126,7 +127,7 @@ class ObjectiveChecker {
     const coordinates = subexpressions(body).flatMap((part) =>
       part.op === 'entry' && isVariable(part.args[0], x) ? (constantIndex(part.args[1]) ?? []) : [],
     );
-    const largestCoordinate = Math.max(0, ...coordinates);
+    const largestCoordinate = Math.max(0, maxOf(coordinates));
     const fixed = x.type.kind === 'vector' ? constantIndex(x.type.size) : 1;
     const dimension = fixed ?? ((!syntax.hasDimension && largestCoordinate) || undefined);
     const point = variable('x', 'argument', { type: x.type === SCALAR ? ONE_DIMENSIONAL : POINT });

@@ -14,6 +14,7 @@
  * Each number such as c gets an arbitrary value, so no form of a weighted mean has to be recognized.
  */
 
+import { minOf } from '../../common/arrays.js';
 import { pow } from '../../numerics/pow.js';
 import { isScalarFunction } from '../ir/functions.js';
 import {
@@ -58,7 +59,7 @@ export function likeliestPositions(setting: PositionSetting): Weights[] {
       : Array.from({ length: 1 << open.length }, (_, bits) => open.filter((_, i) => (bits >> i) & 1));
   const numbers = new Numbers(setting);
   const readings = subsets.map((subset) => new Weights(setting, numbers, subset));
-  const least = Math.min(...readings.map(({ mismatches }) => mismatches));
+  const least = minOf(readings.map(({ mismatches }) => mismatches));
   return readings.filter(({ mismatches }) => mismatches === least || open.length > MAX_STATES);
 }
 

@@ -1,5 +1,6 @@
 /** Checks products and powers, where the types of the operands decide how the text is read. */
 
+import { append } from '../../common/arrays.js';
 import { apply, oracle, SCALAR, variable } from '../ir/build.js';
 import type { Expr, ExprOf, Variable } from '../ir/nodes.js';
 import { constantIndex, contains, hasTime, isApply, isScalar } from '../ir/traverse.js';
@@ -51,8 +52,9 @@ export function checkProduct(written: readonly Factor[], scope: Scope): Expr {
       );
     // f'(x)(v) is the derivative in the direction v.
     const isDirection = operator === '' && operand.kind === 'group' && factors[i - 1]?.operand.kind === 'derivative';
-    operands.push(
-      ...values.map((value, j): Operand => ({ operator: j > 0 ? '' : isDirection ? '·' : operator, value })),
+    append(
+      operands,
+      values.map((value, j): Operand => ({ operator: j > 0 ? '' : isDirection ? '·' : operator, value })),
     );
   }
   return operands.reduce((product, operand, i) => {

@@ -1,5 +1,6 @@
 /** Checks sums, products, minima and maxima, and makes both limits of their index explicit. */
 
+import { maxOf } from '../../common/arrays.js';
 import { apply, COUNT, COUNTER, literal, reference, variable } from '../ir/build.js';
 import type { Expr, ExprOf, Variable } from '../ir/nodes.js';
 import { impliedFirst, impliedSizes, usesOf } from '../ir/ranges.js';
@@ -225,7 +226,7 @@ function asReductionOverIterates(node: NodeOf<'reduce'>, scope: Scope): Expr | u
 
 /** Returns the first index at which a term refers to no value before the start. */
 const firstWithValues = (term: Expr, index: Variable, first: number): number =>
-  Math.max(first, ...references(term).map((use) => (isOfRun(use) ? -(offsetFrom(timeOf(use)!, index) ?? 0) : 0)));
+  Math.max(first, maxOf(references(term).map((use) => (isOfRun(use) ? -(offsetFrom(timeOf(use)!, index) ?? 0) : 0))));
 
 /** In a sum over the counter itself, `gap` and `x+` refer to the iteration of the term. */
 function atIndex(body: Expr, iteration: Expr): Expr {

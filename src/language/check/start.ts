@@ -16,6 +16,7 @@
  * It is not enough to start after the latest given term. With m_0 = ∇f(x_0), that would skip the step from x_0 to x_1.
  */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { allNodes, bareName, type Node, type StatementNode, ungrouped } from '../syntax/ast.js';
 import { adding, fail, isSameLine, replacing, type Span, spanText } from '../syntax/source.js';
 import {
@@ -147,8 +148,8 @@ export class Start {
     const { terms, leading } = this;
     const firstGiven = terms.states
       .filter(({ given }) => given.size > 0)
-      .map((sequence) => ({ sequence, index: Math.min(...sequence.given.keys()) }));
-    if (leading.length === 0 && firstGiven.length > 0) return Math.max(...firstGiven.map(this.iterationOf));
+      .map((sequence) => ({ sequence, index: minOf(sequence.given.keys()) }));
+    if (leading.length === 0 && firstGiven.length > 0) return maxOf(firstGiven.map(this.iterationOf));
 
     // The terms of the leading sequences decide, except that a claim may mean the result of the first step by x_1.
     const earliest = leading.length > 0 ? Number(leading.every(({ offset }) => offset <= 0)) : 1 - this.step;
@@ -161,7 +162,7 @@ export class Start {
     );
     const isMixed = decisive.every(({ index }) => index === 1) && numbered.some((term) => this.iterationOf(term) <= 0);
     if (isMixed && this.usesInitialConstant()) this.unclear = decisive[0];
-    if (decisive.length > 0) return Math.max(earliest, Math.min(...decisive.map(this.iterationOf)));
+    if (decisive.length > 0) return Math.max(earliest, minOf(decisive.map(this.iterationOf)));
     if (earliest !== 0) return earliest;
 
     // The other terms, and the ranges of single lines.
@@ -272,9 +273,7 @@ export class Start {
       ({ sequence: { offset, given }, index }) => offset > 0 && index < offset && given.size === 0,
     );
     if (early) this.rejectComputed(early);
-    const before = computed.find(
-      ({ sequence: { given }, index }) => given.size > 0 && index < Math.min(...given.keys()),
-    );
+    const before = computed.find(({ sequence: { given }, index }) => given.size > 0 && index < minOf(given.keys()));
     if (before)
       fail(
         before.node.span,

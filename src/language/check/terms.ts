@@ -13,6 +13,7 @@
  * Only a missing term can get a default. To start every point at x_0 would contradict the equation of y.
  */
 
+import { minOf } from '../../common/arrays.js';
 import {
   allNodes,
   childNodes,
@@ -289,7 +290,7 @@ export class Terms {
 
   /** Tests for a term that precedes all given terms of a state. Its rule cannot compute it. */
   private precedesGiven = ({ sequence, index }: Term): boolean =>
-    this.states.includes(sequence) && sequence.given.size > 0 && index < Math.min(...sequence.given.keys());
+    this.states.includes(sequence) && sequence.given.size > 0 && index < minOf(sequence.given.keys());
 
   /** Returns the terms before the first iteration that some terms need, and that have no line of their own. */
   neededBy(roots: readonly Term[], first: number): Term[] {

@@ -1,5 +1,6 @@
 /** Checks the lines of a method. The symbols that they leave open become its parameters. */
 
+import { append } from '../../common/arrays.js';
 import { COUNT, COUNTER, literal, NOW, POINT, reference, TIME, variable } from '../ir/build.js';
 import type { Expr, Notation, Reference, Statement, Type, UpdateRule, Variable } from '../ir/nodes.js';
 import { markRandomVariables } from '../ir/randomness.js';
@@ -196,7 +197,7 @@ class RuleChecker {
       .solve(() => this.round(), variables.length, this.span, mayBeVector)
       .map((statement) => mapExpressions(statement, (expr) => this.withInitialConstants(withoutRows(expr))));
     const { statements, totals } = withRunningTotals(checked);
-    variables.push(...totals);
+    append(variables, totals);
     const { iterate, isTranslationInvariant } = this.markPositions();
     for (const variable of variables) variable.symbol = this.symbolOf(variable, iterate);
     markIntegers(statements);

@@ -1,5 +1,6 @@
 /** Estimates the range of a formula from those of its symbols. Rounding is ignored, so no proof may rely on it. */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { pow } from '../../numerics/pow.js';
 import { evaluate } from './formula.js';
 import type { Expr, ExprOf } from './nodes.js';
@@ -89,7 +90,7 @@ function applyToIntervals({ primitive }: ExprOf<'apply'>, args: readonly Interva
 /** The range of an operation that is monotone in each operand. */
 function hull(a: Interval, b: Interval, operation: (x: number, y: number) => number): Interval {
   const corners = a.flatMap((x) => b.map((y) => operation(x, y)));
-  return [Math.min(...corners), Math.max(...corners)];
+  return [minOf(corners), maxOf(corners)];
 }
 
 const product = (a: Interval, b: Interval): Interval => hull(a, b, (x, y) => (x === 0 || y === 0 ? 0 : x * y));

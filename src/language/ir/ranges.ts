@@ -20,6 +20,7 @@
  * a_0, but `sum_{j<=n} u_j` has no u_0 to include.
  */
 
+import { append, maxOf } from '../../common/arrays.js';
 import { COUNT, reference } from './build.js';
 import type { Axis, Expr, ExprOf, Variable } from './nodes.js';
 import { isLiteral, isSame, offsetFrom, sizesOf, subexpressions } from './traverse.js';
@@ -82,7 +83,10 @@ export function usesOf(index: Variable, bodies: readonly Expr[]): Use[] {
     for (const [position, own] of part.callee.indices.entries()) {
       const offset = offsetFrom(part.args[position], index);
       if (offset !== undefined)
-        uses.push(...usesOf(own, [part.callee.body]).map((use) => ({ ...use, offset: use.offset + offset })));
+        append(
+          uses,
+          usesOf(own, [part.callee.body]).map((use) => ({ ...use, offset: use.offset + offset })),
+        );
     }
   }
   return uses;
@@ -103,7 +107,7 @@ export function impliedFirst(uses: readonly Use[]): number | undefined {
     offset > 0 ? [] : (first ?? (offset < 0 ? 0 : Number.NaN)) - offset,
   );
   const defined = firsts.filter((first) => !Number.isNaN(first));
-  return defined.length > 0 ? Math.max(...defined) : undefined;
+  return defined.length > 0 ? maxOf(defined) : undefined;
 }
 
 /** Tests whether a sum runs over all components or coordinates, so that its limits need not be written. */

@@ -1,5 +1,6 @@
 /** Moves a claim in time, so that everything it refers to exists after k iterations. */
 
+import { maxOf } from '../../common/arrays.js';
 import { fail, spanText } from '../syntax/source.js';
 import { apply, COUNTER, conjunction, HORIZON, literal, NOW, reference } from './build.js';
 import type { Expr, Reference } from './nodes.js';
@@ -86,11 +87,11 @@ const usesCounter = (expr: Expr): boolean =>
  */
 function firstWithTerms(expr: Expr): number {
   // A conditional can treat the first iterations separately.
-  const inner = expr.op === 'if' ? 0 : Math.max(0, ...expr.args.map(firstWithTerms));
+  const inner = expr.op === 'if' ? 0 : Math.max(0, maxOf(expr.args.map(firstWithTerms)));
   if (expr.op !== 'reduce') return inner;
   const lags = earliestUses(expr).map(({ time }) => -(offsetFrom(time, COUNTER) ?? 0));
   // A lag of 1 gives the initial value by convention.
-  const withValues = Math.max(inner, ...lags.filter((lag) => lag > 1));
+  const withValues = Math.max(inner, maxOf(lags.filter((lag) => lag > 1)));
   if (expr.index.sort !== 'iteration') return withValues;
   const [from, to] = expr.args;
   const start = constantIndex(from);
@@ -147,7 +148,9 @@ export const fromIteration = (first: number): Expr => apply('>=', [NOW, literal(
 export const firstAllowedBy = (condition: Expr): number =>
   Math.max(
     0,
-    ...conjuncts(condition).map((conjunct) =>
-      isApply(conjunct, '>=') && isVariable(conjunct.args[0], COUNTER) ? (constantIndex(conjunct.args[1]) ?? 0) : 0,
+    maxOf(
+      conjuncts(condition).map((conjunct) =>
+        isApply(conjunct, '>=') && isVariable(conjunct.args[0], COUNTER) ? (constantIndex(conjunct.args[1]) ?? 0) : 0,
+      ),
     ),
   );

@@ -1,5 +1,6 @@
 /** Finds out after how many iterations all the values that an expression refers to exist. */
 
+import { maxOf } from '../../common/arrays.js';
 import { COUNTER, HORIZON } from './build.js';
 import { valueAt } from './expand.js';
 import type { Expr, ExprOf, Reference } from './nodes.js';
@@ -80,7 +81,7 @@ export const earliestUses = (sum: ExprOf<'reduce'>): { use: Reference; time: Exp
 export function lagOfDefinitions(expr: Expr): number {
   if (expr.op === 'if') return 0;
   if (expr.op !== 'variable' || isOfRun(expr) || !hasTime(expr.variable))
-    return Math.max(0, ...expr.args.map(lagOfDefinitions));
+    return Math.max(0, maxOf(expr.args.map(lagOfDefinitions)));
   const { equations } = expr.variable;
   const own = -(offsetFrom(timeOf(expr)!, COUNTER) ?? 0);
   return Math.max(own, equations ? lagOfDefinitions(valueAt(equations, expr.args)) : 0);

@@ -1,5 +1,6 @@
 /** Splits a formula into tokens. ASCII, Unicode and LaTeX differ here, and nowhere else. */
 
+import { append, maxOf } from '../../common/arrays.js';
 import { GREEK } from '../../common/greek.js';
 import {
   ACCENTS,
@@ -82,7 +83,7 @@ export const SIGNS = new Map([
   ...OTHER_SIGNS.split(', ').map((pair) => pair.split(' ') as [string, string]),
   ['\n', ';'],
 ]);
-const LONGEST_SIGN = Math.max(...[...SIGNS.keys()].map((sign) => sign.length));
+const LONGEST_SIGN = maxOf([...SIGNS.keys()].map((sign) => sign.length));
 
 /** The `x->` that ends an inner product is no arrow, because nothing follows that x could tend to. */
 const MARK_AND_BRACKET = /(?<=\w)->(?=\s*($|[<>!]=|[-+*/^<>=,)\]|])(?!\S)|[*/^,)\]|])/y;
@@ -376,7 +377,7 @@ class Lexer {
     const below = this.tokens.splice(first);
     this.readArgument(from);
     if (this.tokens.length > first) this.change(first, { from });
-    this.tokens.push(...below.with(-1, { ...below.at(-1)!, to: this.at }));
+    append(this.tokens, below.with(-1, { ...below.at(-1)!, to: this.at }));
   }
 }
 

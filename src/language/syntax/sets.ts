@@ -5,6 +5,7 @@
  * a subscript or a superscript.
  */
 
+import { append } from '../../common/arrays.js';
 import { ownValue } from '../../common/suggestions.js';
 import { bareName, type Node, type NodeOf, nameNode, type SetNode } from './ast.js';
 import { fail, type Span } from './source.js';
@@ -99,8 +100,8 @@ function parseFunctionClass(parser: ExpressionParser, name: string): SetNode {
   const subscripts: Node[] = [];
   const superscripts: Node[] = [];
   while (true) {
-    if (tokens.take('_')) subscripts.push(...parseScript(parser));
-    else if (tokens.take('^')) superscripts.push(...parseScript(parser));
+    if (tokens.take('_')) append(subscripts, parseScript(parser));
+    else if (tokens.take('^')) append(superscripts, parseScript(parser));
     else break;
   }
   if (tokens.is('Reals', 1) && tokens.take('(')) tokens.enclosed(')', () => parseSet(parser));

@@ -1,5 +1,6 @@
 /** Test cases that a theorem names: its worst cases, counterexamples and examples. */
 
+import { append } from '../../common/arrays.js';
 import { DefinitionError, formatValue } from '../../common/errors.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { AXES } from '../problems/assumption.js';
@@ -79,7 +80,7 @@ export function on(
     checkPart(part);
     if (isScenarioInstance(part)) scenarios.push(part);
     else if (isCaseSpec(part)) {
-      scenarios.push(...part.scenarios);
+      append(scenarios, part.scenarios);
       Object.assign(scalars, part.values, part.formulas);
       Object.assign(lists, part.lists);
       own = part.data ?? own;

@@ -1,5 +1,6 @@
 /** Samples the points at which an assumption is tested on a concrete problem. */
 
+import { maxOf } from '../../common/arrays.js';
 import { pow } from '../../numerics/pow.js';
 import type { Stream } from '../../numerics/random.js';
 import type { Problem } from './problem.js';
@@ -18,7 +19,7 @@ export function* samplePoints(
     const stride = Math.ceil(testPoints.length / count);
     return yield* testPoints.filter((_, i) => i % stride === 0).map((x) => x.slice());
   }
-  const size = Math.max(1e-3, ...start.map((xi, i) => Math.abs(xi - (minimizer?.[i] ?? 0))));
+  const size = Math.max(1e-3, maxOf(start.map((xi, i) => Math.abs(xi - (minimizer?.[i] ?? 0)))));
   for (let number = 0; number < count; number++) {
     const radius = number < 2 ? 0 : size * pow(10, 1 - 3 * stream.uniform());
     yield Float64Array.from(number % 2 === 0 ? start : other, (xi) => xi + radius * stream.normal());

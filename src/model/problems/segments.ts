@@ -6,6 +6,8 @@
  * rises by `growth<i> - 1/growth<i>` over the segment. The entries are negative if `sign<i>` is below 1.
  */
 
+import { maxOf } from '../../common/arrays.js';
+
 type Exponents = readonly [low: number, high: number];
 
 const SEGMENTS = [1, 2, 3];
@@ -26,7 +28,7 @@ export const SEGMENT_FIELDS: Readonly<Record<string, Exponents>> = Object.fromEn
 /** Builds the sequence with `length` entries from the values of `SEGMENT_FIELDS`. */
 export function segmentSequence(fields: Readonly<Record<string, number>>, length: number): number[] {
   const totalLength = SEGMENTS.reduce((sum, i) => sum + fields[`length${i}`], 0);
-  const topLevel = Math.max(...SEGMENTS.map((i) => fields[`level${i}`]));
+  const topLevel = maxOf(SEGMENTS.map((i) => fields[`level${i}`]));
   const entries: number[] = [];
   let end = 0;
   for (const i of SEGMENTS) {

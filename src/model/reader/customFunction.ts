@@ -5,6 +5,7 @@
  * assumptions that it satisfies, with their constants, which are estimated numerically.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { DefinitionError, formatValue } from '../../common/errors.js';
 import { ownValue } from '../../common/suggestions.js';
 import { type CheckedFunction, checkObjective, type FUNCTION_FIELDS } from '../../language/check/objective.js';
@@ -162,7 +163,7 @@ export class OwnFunction {
   /** Moves the values of a test case that belong to the function into an instance of its scenario. */
   withInstance({ scenarios, values, lists = {} }: CaseSpec, where: string): CaseSpec {
     const length =
-      this.checked.dimension ?? values.d ?? Math.max(1, ...Object.values(lists).map((list) => list.length));
+      this.checked.dimension ?? values.d ?? Math.max(1, maxOf(Object.values(lists).map((list) => list.length)));
     const instance = this.instanceNames.map((name) => {
       const value = lists[name] ?? values[name] ?? this.onlyValue(name);
       if (value === undefined)

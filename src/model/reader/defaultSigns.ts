@@ -4,6 +4,7 @@
  * docs/reference/notation.md states the rule for users.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { asInequality, type Inequality, isUseOf, usesSymbol } from '../../language/ir/inequalities.js';
 import { constantValue, type Intervals, intervalOf, NON_NEGATIVE, signOf } from '../../language/ir/intervals.js';
 import type { Expr } from '../../language/ir/nodes.js';
@@ -73,7 +74,7 @@ function degreeIn(expr: Expr, symbol: string): number {
   if (isApply(expr, 'multiply')) return a + b;
   if (isApply(expr, 'divide')) return a - b;
   if (isApply(expr, 'power')) return a * (constantValue(expr.args[1]) ?? 1);
-  return Math.max(0, ...degrees);
+  return Math.max(0, maxOf(degrees));
 }
 
 /** Such an inequality limits -a like a. The equation `T = 4/eps^2` means the positive root. */

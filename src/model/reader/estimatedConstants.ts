@@ -3,6 +3,7 @@
  * points.
  */
 
+import { hypotOf } from '../../common/arrays.js';
 import { reference, variable } from '../../language/ir/build.js';
 import type { Expr, Variable } from '../../language/ir/nodes.js';
 import { isApply, isQuery, references, rewrite, subexpressions } from '../../language/ir/traverse.js';
@@ -131,10 +132,10 @@ class Inequality {
     const random = stream('estimate');
     const center = this.f.minimizer ?? new Array<number>(this.f.dimension).fill(0);
     const around = (x: Point, length: number): Point => x.map((entry) => entry + length * random.normal());
-    const distance = (x: Point, y: Point): number => Math.hypot(...x.map((entry, i) => entry - y[i]));
+    const distance = (x: Point, y: Point): number => hypotOf(x.map((entry, i) => entry - y[i]));
     const scored = (points: readonly Point[]) => {
       const [first, ...others] = points;
-      const least = separation * Math.max(1, Math.hypot(...first));
+      const least = separation * Math.max(1, hypotOf(first));
       const isInside =
         points.every((x) => distance(x, center) <= radius) && others.every((x) => distance(x, first) >= least);
       const score = isInside ? scoreOf(points) : Number.NaN;

@@ -3,6 +3,7 @@
  * bound is attained or nearly so), and ablations (variants without one hypothesis).
  */
 
+import { append } from '../../common/arrays.js';
 import { BoundlabError } from '../../common/errors.js';
 import { withoutUndefined } from '../../common/records.js';
 import { checkDefinition, checkFields } from '../../common/validateFields.js';
@@ -29,15 +30,15 @@ export function readEvidence(context: CheckedTheorem): Evidence {
   // With several claims, the theorem's own `tightness` and `without` are about any one of them.
   if (hasNamedClaims) {
     const shared = tightMutants(context, spec, context.at('tightness'), { anyClaim: true });
-    mutants.push(...shared);
-    tight.push(...shared.map(refutingCase));
+    append(mutants, shared);
+    append(tight, shared.map(refutingCase));
   }
-  tight.push(...readTestCases(context, spec.examples, context.at('examples')));
+  append(tight, readTestCases(context, spec.examples, context.at('examples')));
   const ablations = claims.flatMap((claim, index) =>
     readAblations(context, claim, claim.spec, claim.where, tight, { claim: index }),
   );
   if (hasNamedClaims && claims.length > 0)
-    ablations.push(...readAblations(context, claims[0], spec, context.at(''), tight, { anyClaim: true }));
+    append(ablations, readAblations(context, claims[0], spec, context.at(''), tight, { anyClaim: true }));
   return { mutants, tight, ablations };
 }
 

@@ -1,5 +1,6 @@
 /** Lists the initial values that a theorem leaves to a default. A hypothesis or a claim may mention none of them. */
 
+import { minOf } from '../../common/arrays.js';
 import type { CheckedClaim } from '../../language/check/claim.js';
 import { splitIndexSuffix } from '../../language/check/references.js';
 import { type EarlierValue, earlierValueOf } from '../../language/check/shorthands.js';
@@ -62,7 +63,7 @@ export function impliedStarts(
     const lines: Default[] = [];
     if (state !== iterate && !initialized.includes(state))
       lines.push(line(first, state.isPosition ? printer.expression(reference(iterate, [literal(0)])) : '0'));
-    const earliest = first + Math.min(0, ...uses.flatMap(({ use, time }) => (use.variable === state ? time : [])));
+    const earliest = first + Math.min(0, minOf(uses.flatMap(({ use, time }) => (use.variable === state ? time : []))));
     for (let index = first - 1; index >= earliest; index--)
       if (!own.some((earlier) => earlier.index === index)) lines.push(line(index, printer.term(state, index + 1)));
     return lines;

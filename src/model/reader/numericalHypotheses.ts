@@ -2,6 +2,7 @@
  * Joins the fields `parameters`, `where` and `when` into one statement, and connects it with the proposals for tests.
  */
 
+import { append, maxOf, minOf } from '../../common/arrays.js';
 import { FormulaError } from '../../common/errors.js';
 import { COUNTER, conditional, HORIZON, literal } from '../../language/ir/build.js';
 import { expand } from '../../language/ir/expand.js';
@@ -86,7 +87,7 @@ export class NumericalHypotheses {
     );
     this.ofWhere = statement;
     this.defaults = defaults.map(({ id, holds }) => ({ id, text: this.print(holds) }));
-    this.ofClaims.push(...ofClaims);
+    append(this.ofClaims, ofClaims);
     this.statement = {
       symbols: new Map([...ofRanges.symbols, ...statement.symbols]),
       hypotheses: [...ofRanges.hypotheses, ...statement.hypotheses, ...this.ofWhen.values()],
@@ -238,7 +239,7 @@ export class NumericalHypotheses {
     let intervals = new Map<string, Interval>(nonNegative.map((symbol) => [symbol, NON_NEGATIVE]));
     for (const [symbol, sort] of symbols)
       if (sort.kind === 'defined') intervals.set(symbol, intervalOf(sort.value, intervals));
-      else if (sort.kind === 'choice') intervals.set(symbol, [Math.min(...sort.values), Math.max(...sort.values)]);
+      else if (sort.kind === 'choice') intervals.set(symbol, [minOf(sort.values), maxOf(sort.values)]);
       else intervals = new Map(narrowIntervals(inequalities, [symbol], intervals));
     return intervals;
   }

@@ -1,5 +1,6 @@
 /** Reads the lines after "Read as" back into the fields of a strict theorem. */
 
+import { minOf } from '../../common/arrays.js';
 import { DefinitionError } from '../../common/errors.js';
 import { withoutUndefined } from '../../common/records.js';
 import { isOracleName } from '../../language/check/calls.js';
@@ -118,7 +119,7 @@ function unwrap(text: string): string[] {
     .trim()
     .split('\n')
     .filter((row) => row.trim());
-  const margin = Math.min(...rows.map((row) => row.search(/\S/)));
+  const margin = minOf(rows.map((row) => row.search(/\S/)));
   const lines = [first.trim()];
   for (const row of rows)
     if (row.search(/\S/) > margin) lines[lines.length - 1] += ` ${row.trim()}`;

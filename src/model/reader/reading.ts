@@ -1,5 +1,6 @@
 /** Prints a theorem as it was understood: the lines after "Read as". parseReading.ts reads them back. */
 
+import { append } from '../../common/arrays.js';
 import { ownValue } from '../../common/suggestions.js';
 import { type CheckedClaim, checkClaim } from '../../language/check/claim.js';
 import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
@@ -45,8 +46,9 @@ export function appliedDefaults(context: CheckedTheorem): Default[] {
   const all = [...spec.defaults, ...numbers.defaults];
   // The initial values of a method of the library are part of its definition.
   if (run && !run.flow && 'statements' in run.spec.method)
-    all.push(
-      ...impliedStarts(
+    append(
+      all,
+      impliedStarts(
         run.method.method.checked!,
         claimsOf(context),
         new TextPrinter(notation),

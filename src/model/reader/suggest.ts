@@ -1,5 +1,6 @@
 /** Tries the corrections that an error proposes, and keeps those with which the statement gets past the error. */
 
+import { append } from '../../common/arrays.js';
 import type { Edit, Suggestion } from '../../common/edits.js';
 import { BoundlabError } from '../../common/errors.js';
 import type { Rules, TheoremSpec } from './theoremSpec.js';
@@ -78,7 +79,7 @@ function tryCandidate(spec: Spec, first: BoundlabError, index: number, read: (sp
     const candidate = error.candidates.at(index);
     const edited = candidate && applySuggestion(current, candidate);
     if (!edited || candidate.condition !== condition) return undefined;
-    edits.push(...candidate.edits);
+    append(edits, candidate.edits);
     try {
       read(edited);
       return { suggestion: { edits, condition }, isAccepted: true };

@@ -3,6 +3,7 @@
  * draw from.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { UnsupportedError } from '../../common/errors.js';
 import { extensibleCopy } from '../../common/records.js';
 import { evaluate, freeSymbols, operation } from '../../language/ir/formula.js';
@@ -62,7 +63,7 @@ export function holdsUpToRounding(condition: Expr, values: Readonly<Record<strin
 /** The scale of the rounding error in a condition such as 1 - eta*L >= 0. */
 function largestTerm(expr: Expr, values: Readonly<Record<string, number>>): number {
   const isSum = isApply(expr, 'add', 'subtract', '<=', '>=', '=');
-  return isSum ? Math.max(...expr.args.map((term) => largestTerm(term, values))) : Math.abs(evaluate(expr, values));
+  return isSum ? maxOf(expr.args.map((term) => largestTerm(term, values))) : Math.abs(evaluate(expr, values));
 }
 
 /** Returns the first iteration up to `last` in which a condition fails. */

@@ -5,6 +5,7 @@
  * of one part, and a combination has one scenario for each. A fact is the name of a property, such as 'smooth'.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { DefinitionError } from '../../common/errors.js';
 import { hash } from '../../numerics/random.js';
 import { isCondition, type Requirement, textsOf } from '../problems/assumption.js';
@@ -177,7 +178,7 @@ type Candidates = ReturnType<typeof candidates>;
  * shifted by one. In the third they are trivial, such as no noise, since special cases belong to the class too.
  */
 function coveringCombinations(axes: Candidates): ScenarioCombination['parts'][] {
-  const longest = Math.max(1, ...axes.map(({ scenarios }) => scenarios.length));
+  const longest = Math.max(1, maxOf(axes.map(({ scenarios }) => scenarios.length)));
   const nontrivial = axes.map(({ axis, scenarios }) => {
     const others = scenarios.filter(([, { idle }]) => !idle);
     return { axis, scenarios: others.length > 0 ? others : scenarios };

@@ -1,5 +1,6 @@
 /** Samples the points at which a condition is tested, and caches the oracle's answers there. */
 
+import { maxOf } from '../../common/arrays.js';
 import { pow } from '../../numerics/pow.js';
 import type { Stream } from '../../numerics/random.js';
 import type { Scalar, Vector } from '../../numerics/spaces/space.js';
@@ -40,7 +41,7 @@ export class TestPoints {
   draw(count: number, isPaired: boolean): Vector[] {
     const { problem, stream, interpretation, answers, isInSet } = this;
     const { start, minimizer = start } = problem;
-    const size = Math.max(1e-3, ...start.map(Math.abs));
+    const size = Math.max(1e-3, maxOf(start.map(Math.abs)));
     const far = [...samplePoints(problem, minimizer, stream, count)];
     const close = far.slice(0, isPaired ? CLOSE_PAIRS : 0).map((x, number) => {
       const axis = number % x.length;

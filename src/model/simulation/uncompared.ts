@@ -1,5 +1,6 @@
 /** Reports the iterations at which the user's code kept a claim from being compared. */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { formatCount, formatNumber, plural } from '../../common/layout.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import type { Theorem } from '../definitions/theorem.js';
@@ -26,11 +27,11 @@ function takeTooLate(bound: Expr): string[] {
 function takeExcused(excused?: Map<number, number>): string[] {
   if (!excused?.size) return [];
   const count = describeIterations([...excused.keys()]);
-  const largest = [...excused.values()].reduce((a, b) => Math.max(a, b));
+  const largest = maxOf(excused.values());
   excused.clear();
   const size = largest > -Infinity ? `; the left side there is up to ${formatNumber(largest, 3)}` : '';
   return [`the solver has stopped at a small gradient in some runs, which excuses ${count}${size}`];
 }
 
 const describeIterations = (iterations: readonly number[]): string =>
-  `${plural(iterations.length, 'iteration')} from k = ${formatCount(iterations.reduce((a, b) => Math.min(a, b)))} on`;
+  `${plural(iterations.length, 'iteration')} from k = ${formatCount(minOf(iterations))} on`;

@@ -4,6 +4,7 @@
  * A row (row.ts) is a constraint with coefficients for the matrix unknown (`gram`) and for the free scalars (`free`).
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { addMultiple, type ConstraintRow, contradicts, label } from './row.js';
 import type { Sdp } from './sdp.js';
 
@@ -32,7 +33,7 @@ export function eliminateScalars(
   const solved = new Set<ConstraintRow>();
   for (const row of solvable) {
     if (!row.equality || row.free.size === 0) continue;
-    const largest = Math.max(...[...row.free.values()].map(Math.abs));
+    const largest = maxOf([...row.free.values()].map(Math.abs));
     const [index] = [...row.free]
       .filter(([, value]) => Math.abs(value) >= 0.1 * largest)
       .map(([i]) => i)

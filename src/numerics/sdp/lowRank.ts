@@ -1,6 +1,7 @@
 /** Finds a nearly optimal solution of low rank, which gives a worst-case function in few dimensions. */
 
 import { EigenvalueDecomposition, inverse, Matrix } from 'ml-matrix';
+import { maxOf } from '../../common/arrays.js';
 import { dot } from '../dot.js';
 import type { Constraint, LinearForm, Sdp, Solution } from './sdp.js';
 import { type SolverOptions, solveSdp } from './solve.js';
@@ -24,7 +25,7 @@ export function factorOf(gram: Float64Array, order: number): number[][] {
   const { realEigenvalues: values, eigenvectorMatrix: vectors } = new EigenvalueDecomposition(matrix, {
     assumeSymmetric: true,
   });
-  const largest = Math.max(...values);
+  const largest = maxOf(values);
   const significant = values.flatMap((value, j) => (value > RANK * largest ? [j] : [])).reverse();
   return Array.from({ length: order }, (_, i) => significant.map((j) => vectors.get(i, j) * Math.sqrt(values[j])));
 }
@@ -88,10 +89,7 @@ function isFeasible(
       ...free.map(([m, a]) => a * point.free[m]),
     ];
     const value = terms.reduce((sum, term) => sum + term);
-    const size = gram.reduce(
-      (sum, [i, j, a]) => sum + Math.abs(a) * length(i) * length(j),
-      Math.max(...terms.map(Math.abs)),
-    );
+    const size = gram.reduce((sum, [i, j, a]) => sum + Math.abs(a) * length(i) * length(j), maxOf(terms.map(Math.abs)));
     return { excess: is === '=' ? Math.abs(value) : value, size };
   });
   const largest = all.reduce((most, { size }) => Math.max(most, size), 0);

@@ -1,5 +1,6 @@
 /** Formats the data of a test case: short arrays entry by entry, and long arrays as formulas. */
 
+import { append } from '../../common/arrays.js';
 import { formatNumber } from '../../common/layout.js';
 import {
   type ClosedForm,
@@ -23,7 +24,7 @@ export function formatFields(fields: readonly (readonly [name: string, value: un
   for (const [name, value] of fields) {
     const isLong = countEntries(value) > MAX_LISTED_ENTRIES && !isRepeated(value);
     const form = isLong ? findClosedForm(value) : undefined;
-    if (form) formulas.push(...formatClosedForm(name, form));
+    if (form) append(formulas, formatClosedForm(name, form));
     else short.push(`${name} = ${formatData(value)}`);
   }
   return short.length > 0 ? [short.join(', '), ...formulas] : formulas;

@@ -6,6 +6,7 @@
  */
 
 import { isAttained, worstOverBound } from '../../api/tightness.js';
+import { maxOf } from '../../common/arrays.js';
 import { formatCount, formatNumber, formatRatio, formatValues, type LabeledRow, plural } from '../../common/layout.js';
 import type {
   ClaimVerdict,
@@ -79,7 +80,7 @@ function testLines(verdict: Verdict): string[] {
   const ratio = claims.length === 1 ? ratioText(claims[0]) : undefined;
   const asserted = assertedClaims(verdict);
   const intervals = statistics.intervals?.filter(({ claim }) => claims[claim].expected === 'holds') ?? [];
-  const longest = Math.max(search?.maxIterations ?? 0, ...intervals.map(({ at }) => at.k ?? 0));
+  const longest = Math.max(search?.maxIterations ?? 0, maxOf(intervals.map(({ at }) => at.k ?? 0)));
   const { maxDimension = 0, maxConditionNumber = 0, maxWorkers = 0, maxIntegers = {} } = search ?? {};
   const inverseGap = Math.round(search?.maxInverseSpectralGap ?? 0);
   const sizes = [
@@ -163,8 +164,8 @@ function samplingText({ claims }: Verdict, intervals: readonly SampledInterval[]
       if (relation === '<=' || testMethod.includes('sampled probability')) return upper - 1;
       return relation === '>=' ? 1 - lower : Math.max(upper - 1, 1 - lower);
     });
-  const margin = Math.max(...margins);
-  const text = `statistical test with up to ${plural(Math.max(...intervals.map(({ runs }) => runs)), 'run')} per instance`;
+  const margin = maxOf(margins);
+  const text = `statistical test with up to ${plural(maxOf(intervals.map(({ runs }) => runs)), 'run')} per instance`;
   return [
     text,
     ...(margin > 0 ? [`a violation of up to ${formatNumber(100 * margin, 2)}% could be missed`] : []),
@@ -208,7 +209,7 @@ function worstCaseText(records: readonly ExactRecord[], { notation, auxiliaryPar
       : 'undecided'
     : isExact && ratios.every(isAttained)
       ? 'equals the bound'
-      : `worst/bound <= ${formatRatio(Math.max(...ratios))}`;
+      : `worst/bound <= ${formatRatio(maxOf(ratios))}`;
   return `${result} at ${iterationText(horizons, notation, claims[records[0].claim].lead)}${values}${isExact ? '' : ' (a relaxation)'}`;
 }
 

@@ -5,6 +5,7 @@
  * is supported if C levels off in every profile.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { COLUMNS, formatCount, formatNumber, type LabeledRow } from '../../common/layout.js';
 import type { OrderProfile, OrderResult } from '../../engines/testing/verdict.js';
 
@@ -59,7 +60,7 @@ function profileTable({ variable, points }: OrderProfile): string[] {
     formatNumber(size, size < 1e6 ? 6 : 3),
     formatConstant(constant),
   ]);
-  const widthOf = (column: readonly string[]): number => Math.max(...column.map(({ length }) => length)) + 2;
+  const widthOf = (column: readonly string[]): number => maxOf(column.map(({ length }) => length)) + 2;
   const table = (): string[][] => [[variable, 'C'], ...columns];
   while (table().reduce((sum, column) => sum + widthOf(column), 0) > COLUMNS - LABEL_WIDTH) columns.shift();
   return [0, 1].map((row) =>

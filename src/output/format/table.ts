@@ -1,5 +1,7 @@
 /** Formats text for a terminal: aligned columns, colors, wrapped lines and short numbers. */
 
+import { maxOf } from '../../common/arrays.js';
+
 type Align = 'left' | 'right';
 type Paint = (text: string) => string;
 
@@ -19,7 +21,7 @@ export function columns(
   align: readonly Align[],
 ): string {
   const all = [header.map((text): TableCell => ({ text, paint: bold })), ...rows];
-  const widths = header.map((_, i) => Math.max(...all.map((row) => textOf(row[i]).length)));
+  const widths = header.map((_, i) => maxOf(all.map((row) => textOf(row[i]).length)));
   const line = (row: readonly TableCell[]): string =>
     row
       .map((cell, i) => {

@@ -2,6 +2,7 @@
 
 import { worstOverBound } from '../../api/tightness.js';
 import type { CertificateSummary, WorstCaseResult } from '../../api/worstCase.js';
+import { maxOf } from '../../common/arrays.js';
 import {
   formatNumber,
   formatRatio,
@@ -64,7 +65,7 @@ function worstCaseHeadline(result: WorstCaseResult): Headline {
 }
 
 function errorEstimate({ value, lower, upper }: WorstCaseResult): number {
-  return Math.max(0, ...[upper - value, value - lower].filter(Number.isFinite));
+  return Math.max(0, maxOf([upper - value, value - lower].filter(Number.isFinite)));
 }
 
 const isResolved = (result: WorstCaseResult): boolean =>
@@ -133,7 +134,7 @@ function pointLines(found: WorstCaseResult['lowDimension'], notation?: Notation)
   if (!found) return [];
   if ('why' in found) return [`  No low-dimensional worst case was found: ${found.why}`];
   const { dimension, start, points } = found;
-  const largest = (numbers: readonly number[]): number => Math.max(...numbers.map(Math.abs));
+  const largest = (numbers: readonly number[]): number => maxOf(numbers.map(Math.abs));
   const list = (numbers: readonly number[], scale: number): string =>
     numbers.map((x) => formatNumber(Math.abs(x) < NOISE * scale ? 0 : x, 5)).join(', ');
   const pointScale = largest([...start, ...points.flatMap(({ x }) => x)]);
@@ -148,7 +149,7 @@ function pointLines(found: WorstCaseResult['lowDimension'], notation?: Notation)
       value === undefined ? '' : list([value], valueScale),
     ]),
   ];
-  const widths = table[0].map((_, i) => Math.max(...table.map((row) => row[i].length)));
+  const widths = table[0].map((_, i) => maxOf(table.map((row) => row[i].length)));
   return [
     `  Worst case in dimension ${dimension}, with ${notation?.iterate ?? 'x'}* = 0 and ${startText(notation)} = ${list(start, pointScale)}`,
     ...table.map((row) => `    ${row.map((cell, i) => cell.padEnd(widths[i])).join('  ')}`.trimEnd()),

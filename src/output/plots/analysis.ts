@@ -1,6 +1,7 @@
 /** Draws the runs of `analyze` against their guarantees. */
 
 import type { AnalysisResult, MethodComparison } from '../../api/analyze.js';
+import { maxOf } from '../../common/arrays.js';
 import type { Figure, Trace } from './figure.js';
 import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.js';
 
@@ -32,8 +33,8 @@ export function analysisFigure(result: AnalysisResult, options: AnalysisFigureOp
   });
   const data = methods.flatMap((method, i) => [trace(method, i, 'run'), trace(method, i, 'bound')]);
   // A bound of order 1/k starts far above the runs, and would flatten them.
-  const highest = Math.max(target, ...methods.flatMap(({ run }) => run.values));
-  const longest = Math.max(1, ...methods.map(({ passes }) => passes));
+  const highest = Math.max(target, maxOf(methods.flatMap(({ run }) => run.values)));
+  const longest = Math.max(1, maxOf(methods.map(({ passes }) => passes)));
   const heading = {
     title: options.title ?? `${name}, ${loss} loss`,
     subtitle: options.subtitle ?? 'Solid: one run. Dashed: the guarantee, in expectation if the method samples rows.',

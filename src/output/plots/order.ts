@@ -4,6 +4,7 @@
  * Each line is a "profile": the smallest C that the runs allow, while one quantity such as k or the dimension grows.
  * The "box" is the range of problem sizes within which the search varied all quantities together.
  */
+import { maxOf, minOf } from '../../common/arrays.js';
 import type { OrderProfile, OrderResult } from '../../engines/testing/verdict.js';
 import type { Figure, Trace } from './figure.js';
 import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.js';
@@ -58,14 +59,14 @@ export function orderFigure({ profiles }: OrderResult, options: OrderFigureOptio
   const data = profiles.map(trace);
   const logs = data.flatMap(({ y }) => y.map((constant) => Math.log10(constant as number)));
   // At least a decade is shown, so that a constant that levels off looks flat.
-  const margin = Math.max(0.15, (1 - Math.max(...logs) + Math.min(...logs)) / 2);
+  const margin = Math.max(0.15, (1 - maxOf(logs) + minOf(logs)) / 2);
   return {
     data,
     layout: frame(theme, options, {
       xaxis: axis(theme, 'value of the growing quantity', { type: 'log' }),
       yaxis: axis(theme, 'smallest constant C', {
         type: 'log',
-        ...(logs.length > 0 && { range: [Math.min(...logs) - margin, Math.max(...logs) + margin] }),
+        ...(logs.length > 0 && { range: [minOf(logs) - margin, maxOf(logs) + margin] }),
       }),
       hovermode: 'closest',
     }),

@@ -1,6 +1,7 @@
 /** Arranges the figures of measured rates as the panels of one SVG image. */
 
 import { rateTable } from '../../api/experiments/rateTable.js';
+import { maxOf } from '../../common/arrays.js';
 import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { type ResultsFigureOptions, resultsFigure } from './results.js';
 import { toSvg } from './svg.js';
@@ -12,7 +13,7 @@ const MAX_COLUMNS = 3;
 export function reproductionSvg(rates: readonly Reproduction[], { theme }: ResultsFigureOptions = {}): string {
   const figures = rates.map((rate) => resultsFigure(rateTable(rate), { theme, width: WIDTH }));
   const columns = Math.min(MAX_COLUMNS, rates.length);
-  const rowHeight = Math.max(...figures.map(({ layout }) => layout.height!));
+  const rowHeight = maxOf(figures.map(({ layout }) => layout.height!));
   const size = { width: WIDTH * columns, height: rowHeight * Math.ceil(rates.length / columns) };
   const panels = figures.map((figure, i) => {
     const transform = `translate(${WIDTH * (i % columns)} ${rowHeight * Math.floor(i / columns)})`;

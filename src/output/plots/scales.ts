@@ -1,5 +1,6 @@
 /** Ranges, ticks and number formats for the axes of figures. */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import type { FigureAxis } from './figure.js';
 
 /**
@@ -8,7 +9,7 @@ import type { FigureAxis } from './figure.js';
  */
 export function paddedRange(values: readonly number[], log: boolean, margin: number): [number, number] | undefined {
   if (values.length === 0) return undefined;
-  const ends = [minimum(values), maximum(values)].map((end) => (log ? Math.log10(end) : end));
+  const ends = [minOf(values), maxOf(values)].map((end) => (log ? Math.log10(end) : end));
   const size = ends[1] - ends[0] || (log ? 1 : Math.abs(ends[0]) || 1);
   return [ends[0] - margin * size, ends[1] + margin * size];
 }
@@ -50,14 +51,6 @@ function tickText(mantissa: number, exponent: number, maxExponent: number): stri
   if (exponent >= -2 && exponent <= maxExponent) return String(Number(`${mantissa}e${exponent}`));
   const power = `10<sup>${String(exponent).replace('-', '−')}</sup>`;
   return mantissa === 1 ? power : `${mantissa}·${power}`;
-}
-
-export function minimum(values: readonly number[]): number {
-  return values.reduce((a, b) => Math.min(a, b));
-}
-
-export function maximum(values: readonly number[]): number {
-  return values.reduce((a, b) => Math.max(a, b));
 }
 
 /** Rounds to significant digits, without trailing zeros. A number that is not finite becomes a dash. */

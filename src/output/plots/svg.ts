@@ -1,4 +1,5 @@
 /** Draws a figure as SVG. Plotly itself needs a browser for that. */
+import { maxOf } from '../../common/arrays.js';
 import type { Coordinate, Figure, FigureAxis, Layout, Trace } from './figure.js';
 import { formatSignificant, logTicks, paddedRange } from './scales.js';
 import { marker, markerOf, type Plane, pathOf, scatter, stroke } from './svgMarks.js';
@@ -55,7 +56,7 @@ export function toSvg({ data, layout }: Figure, options: SvgSize = {}): string {
   const left =
     26 +
     18 * linesOf(layout.yaxis?.title?.text ?? '').length +
-    Math.max(20, ...y.ticks.map(({ label }) => textWidth(label, FONT)));
+    Math.max(20, maxOf(y.ticks.map(({ label }) => textWidth(label, FONT))));
   const keys = legendOf(layout.showlegend === false ? [] : traces, width);
   const box = {
     left,

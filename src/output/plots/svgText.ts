@@ -1,5 +1,7 @@
 /** Writes SVG elements, and text in the subset of HTML that Plotly accepts. */
 
+import { maxOf } from '../../common/arrays.js';
+
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
 const escapeXml = (text: string): string =>
@@ -29,7 +31,7 @@ export const linesOf = (html: string): string[] => html.split('<br>');
 export const textWidth = (html: string, size: number): number =>
   0.56 *
   size *
-  Math.max(...linesOf(html).map((line) => line.replace(new RegExp(TAG, 'g'), '').replace(/&\w+;/g, '&').length));
+  maxOf(linesOf(html).map((line) => line.replace(new RegExp(TAG, 'g'), '').replace(/&\w+;/g, '&').length));
 
 /** Writes a text whose first baseline is at y. */
 export function text(html: string, x: number, y: number, size: number, attributes: Attributes = {}): string {

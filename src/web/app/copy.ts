@@ -1,5 +1,7 @@
 /** Copies text to the clipboard, and saves figures and files. */
 
+import { maxOf } from '../../common/arrays.js';
+
 /** Copies text. The fallback is for a page that was opened from a file, which may not use the clipboard API. */
 export async function copyText(text: string): Promise<void> {
   try {
@@ -37,7 +39,7 @@ export function svgText(host: Element): string {
     height += svg.viewBox.baseVal.height;
     return part.outerHTML;
   });
-  const width = Math.max(...figures.map((svg) => svg.viewBox.baseVal.width));
+  const width = maxOf(figures.map((svg) => svg.viewBox.baseVal.width));
   return `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}">${parts.join('')}</svg>`;
 }
 

@@ -1,4 +1,5 @@
 /** Breaks formulas that are too wide into pieces, because browsers do not break MathML across lines. */
+import { append, maxOf, minOf } from '../../common/arrays.js';
 import { inLine } from './inLine.js';
 
 /** A formula is scaled down to this fraction before it is rewritten in inline form. */
@@ -30,7 +31,10 @@ export function fitFormulas(): void {
   const unbreakable: MathMLElement[] = [];
   while (wide.length > 0) {
     const pieces = wide.map(cut);
-    unbreakable.push(...wide.filter((_, i) => pieces[i].length === 0));
+    append(
+      unbreakable,
+      wide.filter((_, i) => pieces[i].length === 0),
+    );
     wide = tooWide(pieces.flat());
   }
   const sizes = unbreakable.map(
@@ -79,14 +83,14 @@ function cut(math: MathMLElement): MathMLElement[] {
   while (!hasBreak()) {
     const all = [...math.children];
     const widths = all.map((part) => part.getBoundingClientRect().width);
-    const widest = all[widths.indexOf(Math.max(...widths))];
+    const widest = all[widths.indexOf(maxOf(widths))];
     const inner = isRow(widest) ? [...widest.children] : isMuchTooWide ? inLine(widest) : undefined;
     if (!inner) return [];
     widest.replaceWith(...inner);
   }
   const parts = [...math.children];
   const penalties = breakPenalties(parts);
-  const best = Math.min(...penalties);
+  const best = minOf(penalties);
   const pieces: MathMLElement[] = [];
   for (const [i, part] of parts.entries()) {
     if (i === 0 || penalties[i] === best) pieces.push(math.cloneNode() as MathMLElement);

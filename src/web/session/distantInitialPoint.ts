@@ -1,6 +1,7 @@
 /** Moves the initial point of a test case away from the minimizer, so that a figure shows convergence. */
 
 import { seriesOf } from '../../api/experiments/seriesData.js';
+import { maxOf } from '../../common/arrays.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
 import { freeSymbols } from '../../language/ir/formula.js';
 import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
@@ -34,7 +35,7 @@ export function withDistantStart(
       runs: 20,
     });
   const { measured } = simulate(testCase);
-  const end = Math.max(...measured.values);
+  const end = maxOf(measured.values);
   if (measured.values[0] !== 0 || !(end > 0)) return testCase;
   const objective = {
     ...testCase.instance.objective!,

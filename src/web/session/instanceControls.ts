@@ -1,5 +1,6 @@
 /** Derives sliders and selectors from the generator of an instance. */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { unicodeSymbol } from '../../common/greek.js';
 import type { GeneratorForm, InstanceGenerator } from '../../model/problems/generators.js';
 import type { Control, ControlValue, Group } from './control.js';
@@ -99,15 +100,15 @@ function listControls(
   if (values.length === 0 || item.isInteger) return [];
   const slider = { kind: 'slider', group, isInteger: false } as const;
   if (item.scale === 'linear') {
-    const value = Math.max(...values.map(Math.abs));
+    const value = maxOf(values.map(Math.abs));
     const max = Math.min(Math.abs(item.min), Math.abs(item.max));
     if (value === 0 || value > max) return [];
     const control = { ...slider, key: `${key} size`, label: `size of ${label}`, value, min: max / 1000, max } as const;
     return [{ control: { ...control, scale: 'log' }, rank: 4, set: (to) => withMagnitude(values, Number(to)) }];
   }
   const range = [item.min, item.max] as const;
-  const largest = Math.max(...values);
-  const spread = largest / Math.min(...values);
+  const largest = maxOf(values);
+  const spread = largest / minOf(values);
   const [top, ratio] = LISTS[label] ?? [`largest of ${label}`, `spread of ${label}`];
   const entries: InstanceControl[] = [
     {

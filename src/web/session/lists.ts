@@ -1,5 +1,6 @@
 /** Resizes and rescales the lists in an instance when the user moves a slider. */
 
+import { maxOf, minOf } from '../../common/arrays.js';
 import { type InstanceGenerator, type Sizes, sample } from '../../model/problems/generators.js';
 import { hash } from '../../numerics/random.js';
 
@@ -41,7 +42,7 @@ export function withLargest(
   largest: number,
   [min, max]: readonly [number, number],
 ): number[] {
-  const old = Math.max(...values);
+  const old = maxOf(values);
   return values.map((x) => Math.min(max, Math.max(min, x === old ? largest : (x / old) * largest)));
 }
 
@@ -50,8 +51,8 @@ export function withLargest(
  * Equal numbers are spaced evenly on a logarithmic scale.
  */
 export function withSpread(values: readonly number[], spread: number, [min, max]: readonly [number, number]): number[] {
-  const largest = Math.max(...values);
-  const old = largest / Math.min(...values);
+  const largest = maxOf(values);
+  const old = largest / minOf(values);
   const depth = (x: number, i: number): number =>
     old > 1 ? Math.log(largest / x) / Math.log(old) : i / Math.max(1, values.length - 1);
   return values.map((x, i) => Math.min(max, Math.max(min, largest * spread ** -depth(x, i))));
@@ -59,6 +60,6 @@ export function withSpread(values: readonly number[], spread: number, [min, max]
 
 /** Scales numbers so that the largest absolute value is `magnitude`. */
 export function withMagnitude(values: readonly number[], magnitude: number): number[] {
-  const old = Math.max(...values.map(Math.abs));
+  const old = maxOf(values.map(Math.abs));
   return values.map((x) => (Math.abs(x) === old ? Math.sign(x) * magnitude : (x / old) * magnitude));
 }

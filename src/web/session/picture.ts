@@ -3,6 +3,7 @@
  * graph.
  */
 
+import { maxOf } from '../../common/arrays.js';
 import { UnsupportedError } from '../../common/errors.js';
 import type { Network, Problem } from '../../model/problems/problem.js';
 import type { ProblemSetup } from '../../model/problems/problemSetup.js';
@@ -183,7 +184,7 @@ function planeOf(problem: Problem, path: readonly (readonly number[])[]): Plane 
     ),
   );
   // Both axes have the same scale, so that gradients appear orthogonal to the contours.
-  const width = Math.max(...sides.map(([from, to]) => to - from));
+  const width = maxOf(sides.map(([from, to]) => to - from));
   const [x, y] = sides.map(([from, to]) => {
     const middle = (from + to) / 2;
     return [middle - width / 2, middle + width / 2] as const;
@@ -211,7 +212,7 @@ function rangeOf(points: readonly number[], start: number, minimizer: number | u
   const distances = points.filter(Number.isFinite).map((x) => Math.abs(x - middle));
   const began = Math.abs(start - middle);
   const most = began > 0 ? REACH * began : Number.POSITIVE_INFINITY;
-  const reach = Math.min(most, Math.max(began, ...distances)) * MARGIN || 1;
+  const reach = Math.min(most, Math.max(began, maxOf(distances))) * MARGIN || 1;
   return [middle - reach, middle + reach];
 }
 

@@ -5,6 +5,7 @@
  * rational functions that are fitted near the ends of each variable's range.
  */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import { operation } from '../../../language/ir/formula.js';
 import { pow } from '../../../numerics/pow.js';
 import type { Candidate } from './quotient.js';
@@ -125,12 +126,10 @@ export class Branches {
           this.all.filter((m) => Boolean(matched & (1 << m)) === inside).map((m) => points[m][i]);
         const inside = valuesOf(true);
         const outside = valuesOf(false);
-        const low = Math.min(...inside);
-        const high = Math.max(...inside);
-        if (high < Math.min(...outside))
-          return { tree, size, variable, side: '<=', end: high, until: Math.min(...outside) };
-        if (low > Math.max(...outside))
-          return { tree, size, variable, side: '>=', end: low, until: Math.max(...outside) };
+        const low = minOf(inside);
+        const high = maxOf(inside);
+        if (high < minOf(outside)) return { tree, size, variable, side: '<=', end: high, until: minOf(outside) };
+        if (low > maxOf(outside)) return { tree, size, variable, side: '>=', end: low, until: maxOf(outside) };
       }
     return undefined;
   }

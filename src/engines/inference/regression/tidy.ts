@@ -3,6 +3,7 @@
  * variables of that function, called atoms, are the symbols and subexpressions such as sqrt(k) or rho^k.
  */
 
+import { minOf } from '../../../common/arrays.js';
 import { literal } from '../../../language/ir/build.js';
 import { freeSymbols, numeralValue, operation, withValue } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
@@ -113,7 +114,7 @@ class Algebra {
   private toFormula({ numerator, denominator }: RationalFunction): Expr {
     if (numerator.size === 0) return literal(0);
     const monomials = [...numerator.keys(), ...denominator.keys()];
-    const commonPowers = this.atoms.map((_, i) => Math.min(...monomials.map((powers) => exponentOf(powers, i))));
+    const commonPowers = this.atoms.map((_, i) => minOf(monomials.map((powers) => exponentOf(powers, i))));
     const commonFactor = content(numerator, content(denominator));
     const cancel = (polynomial: Polynomial): PolynomialTerm[] =>
       [...polynomial].map(([powers, coefficient]) => ({

@@ -1,5 +1,6 @@
 /** Finds a simple upper bound on values for which there is no exact formula. */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import { literal } from '../../../language/ir/build.js';
 import { operation, symbolic } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
@@ -32,7 +33,7 @@ export function upperEnvelope(
   const found: UpperEnvelope[] = [];
   const add = (tree: Expr, at: (k: number) => number): void => {
     const ratios = values.map(({ k, value }) => at(k) / value);
-    if (ratios.every((ratio) => ratio >= 1 - ACCURACY)) found.push({ tree, slack: Math.max(...ratios) });
+    if (ratios.every((ratio) => ratio >= 1 - ACCURACY)) found.push({ tree, slack: maxOf(ratios) });
   };
   const pairs = values.slice(1).map((b, i) => [values[i], b] as const);
   for (const [exponent, tree] of POWERS) {
@@ -40,7 +41,7 @@ export function upperEnvelope(
     for (const [a, b] of pairs) {
       const slope = down((root(b.value) - root(a.value)) / (b.k - a.k));
       if (!(slope > 0)) continue;
-      const offset = down(Math.min(...values.map(({ k, value }) => root(value) - slope * k)));
+      const offset = down(minOf(values.map(({ k, value }) => root(value) - slope * k)));
       const rising = operation('multiply', literal(slope), k);
       const line =
         offset === 0 ? rising : operation(offset < 0 ? 'subtract' : 'add', rising, literal(Math.abs(offset)));
@@ -50,7 +51,7 @@ export function upperEnvelope(
   for (const [a, b] of pairs) {
     const rate = up(pow(b.value / a.value, 1 / (b.k - a.k)), RATE);
     if (!(rate < 1)) continue;
-    const factor = up(Math.max(...values.map(({ k, value }) => value / pow(rate, k))));
+    const factor = up(maxOf(values.map(({ k, value }) => value / pow(rate, k))));
     add(operation('multiply', literal(factor), operation('power', literal(rate), k)), (k) => factor * pow(rate, k));
   }
   return found.sort((a, b) => a.slack - b.slack)[0];

@@ -8,6 +8,7 @@
  */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
+import { maxOf } from '../../../common/arrays.js';
 import { dot } from '../../../numerics/dot.js';
 import { toNumber } from '../../../numerics/exact/rational.js';
 import { leastNorm } from '../../../numerics/leastNorm.js';
@@ -112,6 +113,6 @@ function kernel(sdp: Sdp, { zero, equations }: DualFace): readonly (readonly num
     total.add(slack.mmul(slack));
   }
   const { realEigenvalues, eigenvectorMatrix } = new EigenvalueDecomposition(total, { assumeSymmetric: true });
-  const largest = Math.max(...realEigenvalues);
+  const largest = maxOf(realEigenvalues);
   return realEigenvalues.flatMap((value, j) => (value < RANK * largest ? [eigenvectorMatrix.getColumn(j)] : []));
 }

@@ -4,6 +4,7 @@
  */
 
 import { Matrix } from 'ml-matrix';
+import { hypotOf, maxOf } from '../../../common/arrays.js';
 import { toNumber } from '../../../numerics/exact/rational.js';
 import { leastNorm } from '../../../numerics/leastNorm.js';
 import type { Equation } from '../../../numerics/sdp/exact/facialReduction.js';
@@ -23,7 +24,7 @@ export function refineMultipliers(
   if (equations.length === 0) return multipliers;
   const left = new Matrix(equations.length, multipliers.length);
   const right = equations.map(({ coefficients, right }, row) => {
-    const size = Math.max(...[...coefficients.values(), right].map((value) => Math.abs(toNumber(value))));
+    const size = maxOf([...coefficients.values(), right].map((value) => Math.abs(toNumber(value))));
     for (const [k, value] of coefficients) left.set(row, k, toNumber(value) / size);
     return toNumber(right) / size;
   });
@@ -32,7 +33,7 @@ export function refineMultipliers(
     const weights = values.map(weight);
     const weighted = left.clone().mulRowVector(weights);
     // Each row is normalized, so that equations among small multipliers count as much as the others.
-    const sizes = right.map((_, row) => Math.hypot(...weighted.getRow(row)) || 1);
+    const sizes = right.map((_, row) => hypotOf(weighted.getRow(row)) || 1);
     weighted.divColumnVector(sizes);
     const off = right.map(
       (bound, row) => (bound - left.getRow(row).reduce((sum, v, k) => sum + v * values[k], 0)) / sizes[row],

@@ -6,6 +6,7 @@
  * sample path is one outcome of all the noise in a run.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { UnsupportedError } from '../../../common/errors.js';
 import type { Oracle } from '../../../model/problems/oracle.js';
 import type { OperatorName } from '../../../model/problems/problem.js';
@@ -42,7 +43,7 @@ export class ConcreteRun {
     const problem = setup.problem!;
     if (problem.losses) throw new UnsupportedError('the best decision in hindsight is not available as a point');
     const random = stream(plan.seed, 'origin');
-    const far = Math.max(...problem.start.map((x, i) => Math.abs(x - (problem.minimizer?.[i] ?? 0)))) || 1;
+    const far = maxOf(problem.start.map((x, i) => Math.abs(x - (problem.minimizer?.[i] ?? 0)))) || 1;
     const origin = problem.start.map(() => A.of(far * units.length * (1 + random.uniform())));
     const arity = noise?.sampling ? problem.components!.length : 2;
     const count = !plan.sampled && (noise?.additive || noise?.sampling) ? pow(arity, plan.calls) : 1;

@@ -3,6 +3,7 @@
  * test its constraints, and on such an instance they also reveal a wrong dependence on the origin or on units.
  */
 
+import { hypotOf } from '../../../common/arrays.js';
 import type { Oracle } from '../../../model/problems/oracle.js';
 import type { Objective, OperatorName } from '../../../model/problems/problem.js';
 import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
@@ -110,7 +111,7 @@ export function displaced(
       if (Number.isFinite(A.toNumber(h))) return A.mul(value, h);
       const near = space.zeros();
       oracle.prox(here, A.of(1), near);
-      const size = Math.max(lengthOf(A, real(here)), Math.hypot(...setup.problem!.start));
+      const size = Math.max(lengthOf(A, real(here)), hypotOf(setup.problem!.start));
       return lengthOf(A, plus(A, real(here), A.of(-1), real(near))) < FEASIBILITY_TOLERANCE * size ? A.of(0) : h;
     },
     exactLineSearch: (x, direction) => A.mul(length, oracle.exactLineSearch(toOriginal(x), direction)),

@@ -3,6 +3,7 @@
  * (SDP). The run must satisfy all constraints, and the objective must equal the value that is measured on it.
  */
 
+import { append } from '../../../common/arrays.js';
 import { UnsupportedError } from '../../../common/errors.js';
 import { dimension, scaleOf } from '../../../language/ir/dimension.js';
 import {
@@ -196,7 +197,11 @@ function evaluated(
   const changes = nearby.map((other) => Math.abs(pow(objectiveOf(other), pep.squared ? 2 : 1) - b));
   // A difference also has the rounding errors of the terms that its two sides share.
   const ofLeft = [PERTURBATION * measured.none, ...nearby.map(({ none }) => none - measured.none)];
-  if (pep.measuredRight === 'difference') changes.push(...ofLeft.map((change) => Math.abs(change) * scale));
+  if (pep.measuredRight === 'difference')
+    append(
+      changes,
+      ofLeft.map((change) => Math.abs(change) * scale),
+    );
   const rounding = changes.filter(Number.isFinite).reduce((sum, change) => sum + change, 0);
   const mismatch = (off - rounding) / Math.max(size, Math.abs(b), NEGLIGIBLE);
   const constraint = `the SDP gives ${objective} for a run whose value is ${seen}`;

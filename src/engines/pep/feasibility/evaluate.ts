@@ -6,6 +6,7 @@
  */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
+import { minOf } from '../../../common/arrays.js';
 import type { Constraint, LinearForm } from '../../../numerics/sdp/sdp.js';
 import type { FormulatedPep } from '../formulate.js';
 import type { Infeasibility, RecoveredUnknowns } from './unknowns.js';
@@ -105,7 +106,7 @@ export class Evaluation {
     if (this.auxiliaryColumns.length === 0) return undefined;
     const matrix = new Matrix(this.auxiliaryColumns.map((i) => this.auxiliaryColumns.map((j) => this.gram[i][j])));
     const { realEigenvalues } = new EigenvalueDecomposition(matrix, { assumeSymmetric: true });
-    const minEigenvalue = Math.min(...realEigenvalues);
+    const minEigenvalue = minOf(realEigenvalues);
     return minEigenvalue < 0
       ? { constraint: 'no symmetric matrix has these curvatures', violation: -minEigenvalue / (size || 1) }
       : undefined;

@@ -1,5 +1,6 @@
 /** Concrete vectors in any arithmetic. */
 
+import { hypotOf } from '../../../common/arrays.js';
 import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
 
 /** A vector of an instance, by its coordinates. */
@@ -14,5 +15,5 @@ export function plus(A: Field, x: Real, a: Scalar, y: Real): Real {
 }
 
 export function lengthOf(A: Field, x: Real): number {
-  return Math.hypot(...x.map(A.toNumber));
+  return hypotOf(x.map(A.toNumber));
 }

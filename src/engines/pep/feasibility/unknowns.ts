@@ -5,6 +5,7 @@
  * linear equation for the basis vectors.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { UnsupportedError } from '../../../common/errors.js';
 import type { FormulatedPep } from '../formulate.js';
 import { allFunctions } from '../functions/functions.js';
@@ -115,7 +116,7 @@ export class RecoveredUnknowns {
     this.separate({ functions });
     // After convergence the gradients are rounding errors, whose scale is that of the function's largest gradient.
     for (const of of allFunctions(functions)) {
-      const steepest = Math.max(0, ...of.points.map(({ g }) => (this.isKnown(g) ? lengthOf(A, this.along(g)) : 0)));
+      const steepest = Math.max(0, maxOf(of.points.map(({ g }) => (this.isKnown(g) ? lengthOf(A, this.along(g)) : 0))));
       for (const point of of.points) {
         point.g.forEach((a, i) => {
           if (a !== 0 && this.basis.has(i)) this.sizes.set(i, Math.max(this.sizes.get(i)!, steepest / Math.abs(a)));

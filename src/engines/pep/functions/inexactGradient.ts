@@ -3,6 +3,7 @@
  * the Gram matrix, and the facts are the assumed properties of the oracle with their constants.
  */
 
+import { hypotOf, minOf } from '../../../common/arrays.js';
 import type { Facts } from '../../../model/problems/facts.js';
 import type { Noise } from '../../../model/problems/problem.js';
 import type { Condition } from '../classes/functionClass.js';
@@ -63,8 +64,8 @@ export class InexactGradient {
     });
     return (A, g) => {
       const met = g.map(A.toNumber);
-      const off = errors.map((answer) => Math.hypot(...answer.g.map((value, j) => value - met[j])));
-      errors[off.indexOf(Math.min(...off))].error.forEach((value, j) => (g[j] = A.add(g[j], A.of(value))));
+      const off = errors.map((answer) => hypotOf(answer.g.map((value, j) => value - met[j])));
+      errors[off.indexOf(minOf(off))].error.forEach((value, j) => (g[j] = A.add(g[j], A.of(value))));
     };
   }
 }

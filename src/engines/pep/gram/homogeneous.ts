@@ -3,6 +3,7 @@
  * - x*|^2`. Such a problem is often homogeneous: it has no constants, so any run can be scaled up.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { pow } from '../../../numerics/pow.js';
 import type { Condition } from '../classes/functionClass.js';
 import { Affine } from './affine.js';
@@ -74,5 +75,5 @@ function sizeOf(form: Affine, { value: height }: GramUnits): number {
     ...form.entries().map(([, , value]) => Math.abs(value)),
     ...[...form.free.values()].map((value) => Math.abs(value) * height),
   ];
-  return pow(2, Math.round(Math.log2(Math.max(...terms) || 1)));
+  return pow(2, Math.round(Math.log2(maxOf(terms) || 1)));
 }

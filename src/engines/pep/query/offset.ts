@@ -4,6 +4,7 @@
  * large f*. So the sides are computed a second time with f + 1.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { UnsupportedError } from '../../../common/errors.js';
 import { contains, isQuery } from '../../../language/ir/traverse.js';
 import type { Theorem } from '../../../model/definitions/theorem.js';
@@ -24,7 +25,7 @@ export function withOffset(oracle: Oracle): Oracle {
 }
 
 function constantOf(side: GramScalar): number {
-  if (side instanceof Extreme) return Math.max(...side.among.map(constantOf));
+  if (side instanceof Extreme) return maxOf(side.among.map(constantOf));
   if (side instanceof Root) return side.square.constant;
   return side instanceof Affine ? side.constant : Number(side);
 }

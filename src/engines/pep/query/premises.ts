@@ -6,6 +6,7 @@
  * with its target.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { UnsupportedError } from '../../../common/errors.js';
 import { numeralValue } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
@@ -71,7 +72,10 @@ const isNamedFunction = (target: string): boolean => target !== '' && !/^(each|s
 function blocksIn(property: string): number {
   if (!isCondition(property)) return 1;
   const all = conditionAssumption(property).holds!.flatMap(oraclesIn);
-  return Math.max(1, ...all.flatMap(({ query, args }) => (query === 'partial' ? (constantIndex(args[1]) ?? 1) : [])));
+  return Math.max(
+    1,
+    maxOf(all.flatMap(({ query, args }) => (query === 'partial' ? (constantIndex(args[1]) ?? 1) : []))),
+  );
 }
 
 /** The assumptions of a claim, with numerical values for their constants. */
@@ -170,7 +174,9 @@ export class Premises {
   /** The number of blocks of coordinates, which is 1 unless an assumption distinguishes them. */
   get blocks(): number {
     const counts = this.needs.map(({ property, symbols }) => this.symbols[symbols[COORDINATES[property]]] ?? 1);
-    return counts.find((count) => count > 1) ?? Math.max(1, ...this.needs.map(({ property }) => blocksIn(property)));
+    return (
+      counts.find((count) => count > 1) ?? Math.max(1, maxOf(this.needs.map(({ property }) => blocksIn(property))))
+    );
   }
 
   /** Returns the assumptions on the class of the functions with these targets. */

@@ -1,5 +1,6 @@
 /** Proves by interval arithmetic that a side of a claim is nonnegative. */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import { UnsupportedError } from '../../../common/errors.js';
 import { compile, keysOfMeasure } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
@@ -42,7 +43,7 @@ const range = (a: Scalar): Range => a as unknown as Range;
 const scalar = (a: Range): Scalar => a as unknown as Scalar;
 /** Measures are finite, so 0 times an infinite end is 0. */
 const times = (x: number, y: number): number => (x === 0 || y === 0 ? 0 : x * y);
-const hull = (ends: readonly number[]): Scalar => scalar({ low: Math.min(...ends), high: Math.max(...ends) });
+const hull = (ends: readonly number[]): Scalar => scalar({ low: minOf(ends), high: maxOf(ends) });
 
 function exactValue(a: Scalar): number {
   const { low, high } = range(a);

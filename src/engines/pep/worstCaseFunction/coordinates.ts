@@ -3,6 +3,7 @@
  * PEP, each of these is a `GramVector`.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { UnsupportedError } from '../../../common/errors.js';
 import { dot } from '../../../numerics/dot.js';
 import { factorOf } from '../../../numerics/sdp/lowRank.js';
@@ -98,14 +99,14 @@ function unscaled({ scale, heights }: FormulatedPep, { gram, free: found }: Solu
   const free = found.map((value, m) => value * heights[m]);
   if (scale === undefined) return { gram, free };
   const t = free[scale];
-  const size = Math.max(...gram.map(Math.abs));
+  const size = maxOf(gram.map(Math.abs));
   if (!(t > FAR * size)) throw new UnsupportedError('the worst case is a supremum that no instance attains');
   return { gram: gram.map((inner) => inner / t), free: free.map((value) => value / t) };
 }
 
 /** Returns the vectors in their Gram-Schmidt basis, in which vector number k has at most k nonzero coordinates. */
 function triangularized(vectors: readonly (readonly number[])[]): number[][] {
-  const size = Math.max(...vectors.map((x) => dot(x, x)));
+  const size = maxOf(vectors.map((x) => dot(x, x)));
   const basis: number[][] = [];
   for (const vector of vectors) {
     let rest = [...vector];

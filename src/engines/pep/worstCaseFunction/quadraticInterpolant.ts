@@ -1,6 +1,7 @@
 /** Constructs a quadratic that interpolates the points of a worst case. */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
+import { maxOf } from '../../../common/arrays.js';
 import { dot } from '../../../numerics/dot.js';
 import type { NumericPoint } from '../classes/functionClass.js';
 
@@ -41,7 +42,7 @@ function smallestExtension(steps: readonly number[][], turns: readonly number[][
   const { realEigenvalues: values, eigenvectorMatrix: vectors } = new EigenvalueDecomposition(mixed, {
     assumeSymmetric: true,
   });
-  const largest = Math.max(...values);
+  const largest = maxOf(values);
   values.forEach((value, m) => {
     if (!(value > RANK * largest)) return;
     const column = Matrix.columnVector(

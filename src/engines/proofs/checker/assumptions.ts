@@ -1,5 +1,6 @@
 /** Turns the assumptions of a theorem into named inequalities, and into hypotheses on their constants. */
 
+import { append } from '../../../common/arrays.js';
 import { type CheckedCondition, checkCondition, START } from '../../../language/check/condition.js';
 import { apply, COUNT, HORIZON, literal, reference } from '../../../language/ir/build.js';
 import { symbolic } from '../../../language/ir/formula.js';
@@ -101,8 +102,8 @@ export function readAssumptions(
     const own = readConstants([need]);
     for (const name of own.constants) constants.add(name);
     if (impliesClassOn === 'nothing') continue;
-    domain.push(...own.domain);
-    directions.push(...own.directions);
+    append(domain, own.domain);
+    append(directions, own.directions);
     for (const [name, condition] of definingConditions(own.facts, [need]))
       conditions.set(conditions.has(name) ? `restricted${i + 1}` : name, {
         ...condition,
@@ -172,7 +173,7 @@ function readConstants(declared: readonly Requirement[]) {
         reject(`the constant ${name} of ${fact} would be taken for a number of iterations or components; rename it`);
       if (isCount && name !== COUNT.symbol) definitions.set(name, reference(COUNT));
       const range = rangeOfConstant(definition, symbol);
-      domain.push(...conjuncts(withConstants(range, new Map([[symbolFor(symbol), symbolNamed(name)]]))));
+      append(domain, conjuncts(withConstants(range, new Map([[symbolFor(symbol), symbolNamed(name)]]))));
       directions.push([name, is]);
       constants.add(name);
     }

@@ -10,6 +10,7 @@
  * parameters. `region.sign` returns a sign only if it can show that a coefficient is nonnegative, and `reject` throws.
  */
 
+import { append } from '../../../common/arrays.js';
 import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
 import { apply, COUNTER, literal, NOW, reference } from '../../../language/ir/build.js';
 import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.js';
@@ -133,8 +134,8 @@ export function casesOf(
     const assuming = [...excluded, ...exclusions];
     if (part.cases) {
       const nested = casesOf(statement, part.cases, conditions, assuming);
-      uncovered.push(...nested.uncovered);
-      cases.push(...nested.cases);
+      append(uncovered, nested.uncovered);
+      append(cases, nested.cases);
       continue;
     }
     for (const values of enumerateSubcases(statement, part.each ?? [])) {

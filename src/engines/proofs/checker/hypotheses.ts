@@ -1,5 +1,6 @@
 /** Reads the numerical hypotheses of a theorem for a proof. Each result follows from what was written. */
 
+import { append, maxOf, minOf } from '../../../common/arrays.js';
 import { apply, COUNT, COUNTER, HORIZON, literal, NOW, reference } from '../../../language/ir/build.js';
 import { numeralValue } from '../../../language/ir/formula.js';
 import { directLimit, isUseOf, type Limit, usesSymbol } from '../../../language/ir/inequalities.js';
@@ -74,13 +75,13 @@ export function readHypotheses(
     const conditions = conditionsOf(own.filter((hypothesis) => hypothesis !== bound));
     if (bound) {
       result.bounds.set(symbol, expand(bound.holds));
-      conditions.push(...signOfBound(read(bound.holds), symbol));
+      append(conditions, signOfBound(read(bound.holds), symbol));
     }
     if (sort.kind === 'defined') result.definitions.set(symbol, read(sort.value));
     if (sort.kind === 'real' && implied.has(symbol)) result.hypotheses.push(read(implied.get(symbol)!));
     addParameter(symbol, sort, conditions, result);
   }
-  result.hypotheses.push(...result.bounds.values(), ...conditionsOf(usable.filter(({ restricts }) => !restricts)));
+  append(result.hypotheses, [...result.bounds.values(), ...conditionsOf(usable.filter(({ restricts }) => !restricts))]);
   return result;
 }
 
@@ -132,8 +133,8 @@ function addParameter(symbol: string, sort: Sort, conditions: readonly Expr[], r
   if (sort.kind === 'choice') {
     if (sort.isRounded)
       reject(`a value of ${symbol} is not a short decimal; give ${symbol} an interval or a single value`);
-    limits.push({ side: 'lower', value: literal(Math.min(...sort.values)), isStrict: false });
-    limits.push({ side: 'upper', value: literal(Math.max(...sort.values)), isStrict: false });
+    limits.push({ side: 'lower', value: literal(minOf(sort.values)), isStrict: false });
+    limits.push({ side: 'upper', value: literal(maxOf(sort.values)), isStrict: false });
   }
   const lower = joined(limits, 'lower');
   const upper = joined(limits, 'upper');
@@ -142,7 +143,10 @@ function addParameter(symbol: string, sort: Sort, conditions: readonly Expr[], r
     const sides = side === 'lower' ? [value, symbolNamed(symbol)] : [symbolNamed(symbol), value];
     result.hypotheses.push(apply(isStrict ? '<' : '<=', sides));
   }
-  result.hypotheses.push(...conditions.filter((condition) => !limitIn(condition)));
+  append(
+    result.hypotheses,
+    conditions.filter((condition) => !limitIn(condition)),
+  );
   const integers = sort.kind === 'integer' ? integersBetween(lower, upper) : undefined;
   const values = sort.kind === 'choice' ? sort.values : integers;
   if (values) result.choices.set(symbol, values);

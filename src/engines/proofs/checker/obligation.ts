@@ -1,5 +1,6 @@
 /** The situation in which a proof has to show one inequality: the parameter region, the iteration, and the runs. */
 
+import { append } from '../../../common/arrays.js';
 import {
   apply,
   COUNTER,
@@ -60,12 +61,15 @@ function hypothesesOf({ statement, assuming, conditions, horizon, state }: Setti
     implied.push(apply('>=', [T, literal('k' in stage ? stage.k : stage.first + Number(stage.kind === 'step'))]));
     // The claim is needed only at one k at a time. If that k is T, its conditions hold for T in every iteration.
     if (!usesHorizon || timed.some((hypothesis) => IR.isSame(hypothesis, apply('=', [NOW, T]))))
-      implied.push(...timed.map((hypothesis) => IR.substitute(hypothesis, COUNTER, T)));
+      append(
+        implied,
+        timed.map((hypothesis) => IR.substitute(hypothesis, COUNTER, T)),
+      );
   }
   const iteration: Expr[] = 'k' in stage ? [] : [apply('>=', [NOW, literal(stage.first)])];
   if (horizon && 'first' in stage)
     iteration.push(apply(stage.kind === 'step' ? '<' : usesHorizon ? '<=' : '=', [NOW, T]));
-  if (stage.kind === 'conclusion' || stage.kind === 'early') iteration.push(...timed);
+  if (stage.kind === 'conclusion' || stage.kind === 'early') append(iteration, timed);
   const ofNumbers = state.filter((condition) => !isVectorEquation(condition));
   return {
     constants: [...statement.assumptions.domain, ...assuming],

@@ -6,6 +6,7 @@
  * expectation. That is valid because a form is only ever added to forms and multiplied by numbers that are not random.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { type Fraction, isZero, MINUS_ONE, ONE, type ProofField, reject, ZERO } from './field.js';
 
 /** An index that runs from 1 to `count`. With a `level`, it is drawn uniformly at random. */
@@ -55,7 +56,8 @@ export const NOTHING: Combination<never> = new Map<never, Fraction>();
 
 export const single = <K>(key: K, weight = ONE): Combination<K> => new Map(isZero(weight) ? [] : [[key, weight]]);
 
-export const levelOf = (vector: ProofVector): number => Math.max(0, ...[...vector.keys()].map(({ level }) => level));
+export const levelOf = (vector: ProofVector): number =>
+  Math.max(0, maxOf([...vector.keys()].map(({ level }) => level)));
 
 export const isAveraged = ({ index }: Basis): boolean => index !== undefined && index.level === undefined;
 
@@ -105,7 +107,7 @@ export class Space {
   /** Returns the unknown vector with a given origin. By default it depends on the draws that its operands depend on. */
   vector(name: string, operands: readonly ProofVector[] = [], details: Partial<Basis> = {}): ProofVector {
     const existing = this.find(this.basis, name, operands);
-    const level = Math.max(0, ...operands.map(levelOf));
+    const level = Math.max(0, maxOf(operands.map(levelOf)));
     return single(existing ?? this.basis[this.basis.push({ name, operands, level, ...details }) - 1]);
   }
 

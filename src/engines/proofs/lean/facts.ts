@@ -6,6 +6,7 @@
  * the Lean terms of a formula's bound variables (`scope.ts`).
  */
 
+import { append } from '../../../common/arrays.js';
 import { quantifiedIn } from '../../../language/check/condition.js';
 import { apply, COUNTER, magnitude, NOW, sampledComponent } from '../../../language/ir/build.js';
 import type { Expr, ExprOf, Reference } from '../../../language/ir/nodes.js';
@@ -378,7 +379,10 @@ export class LeanFacts {
     if (isOnSet) premises.unshift(...points.map((point) => run.feasible(point)));
     if (isOnSet) scope = { ...scope, target };
     const conditions = when ? IR.conjuncts(when) : [];
-    premises.push(...conditions.map((premise) => this.premise(premise, scope)));
+    append(
+      premises,
+      conditions.map((premise) => this.premise(premise, scope)),
+    );
     const positive = (): string => {
       if (property === 'sublevel-descent') return numbers.decide(apply('<', conditions.at(-1)!.args), scope)[1];
       return numbers.prove(

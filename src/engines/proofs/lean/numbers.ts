@@ -7,6 +7,7 @@
  * variables (`scope.ts`).
  */
 
+import { append } from '../../../common/arrays.js';
 import { COUNTER, HORIZON, reference } from '../../../language/ir/build.js';
 import type { Limit } from '../../../language/ir/inequalities.js';
 import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.js';
@@ -327,10 +328,10 @@ export class Numbers {
       const value = this.value(operand, scope);
       const text = printer.typed(operand, scope);
       const name = `a${operands.push(text)}'`;
-      candidates.push(
+      append(candidates, [
         { name, text, value },
         ...(isAbs ? [{ name: `(-${name})`, text: `(-${text})`, value: negate(value) }] : []),
-      );
+      ]);
       return isAbs ? `(abs ${name})` : name;
     };
     const pattern = abstract(expr);

@@ -6,6 +6,7 @@
  * condition is an inequality that an assumption states or implies.
  */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import { UnsupportedError } from '../../../common/errors.js';
 import { quantifiedIn } from '../../../language/check/condition.js';
 import { apply, COUNTER, HORIZON, literal, NOW, reference } from '../../../language/ir/build.js';
@@ -249,7 +250,7 @@ function isAboutParameters({ model }: Printer, condition: Expr): boolean {
 function stateChoices(printer: Printer): void {
   const { model } = printer;
   for (const [symbol, values] of model.statement.choices) {
-    const isInterval = model.naturals.has(symbol) && Math.max(...values) - Math.min(...values) < values.length;
+    const isInterval = model.naturals.has(symbol) && maxOf(values) - minOf(values) < values.length;
     const cases = values.map((value) => printer.text(apply('=', [symbolNamed(symbol), literal(value)])));
     if (!isInterval) assume(printer, `${symbol}_values`, cases.join(' ∨ '));
   }

@@ -7,6 +7,7 @@
  * where u is a coordinate of the parameter region.
  */
 
+import { minOf } from '../../../common/arrays.js';
 import { isApply } from '../../../language/ir/traverse.js';
 import type { Multipliers, ProofCase, Squares } from '../../../model/definitions/proof.js';
 import { greatestCommonDivisor } from '../../../numerics/exact/factoring.js';
@@ -141,7 +142,7 @@ export class CertificateWriter {
         region.sign(candidate) === 'positive' && !coordinatesOf(candidate).some((i) => coordinatesOf(k).includes(i)),
     );
     const denominators = [...values[0].factors.keys()].map(
-      (p) => [p, -Math.min(...values.map(({ factors }) => factors.get(p) ?? 0))] as const,
+      (p) => [p, -minOf(values.map(({ factors }) => factors.get(p) ?? 0))] as const,
     );
     return [...(positive ? [[positive.numerator, 1] as const] : []), ...denominators];
   }

@@ -23,6 +23,7 @@
  * sigma2. It is called "linear", and goes into the keys instead: with the term h^k*D^2, the step gets the key h^k*D^2.
  */
 
+import { append } from '../../../common/arrays.js';
 import { isApply } from '../../../language/ir/traverse.js';
 import { findQuotient } from '../../../numerics/exact/factoring.js';
 import { commonDivisor } from '../../../numerics/exact/integer.js';
@@ -165,7 +166,7 @@ export class Part {
       );
       for (const { name, value } of region.symbols)
         if ((name === 'D' || name === 'Delta') && coordinatesOf(value).some((i) => used.has(i)))
-          facts.push(...named(name));
+          append(facts, named(name));
       this.raw = { goal, now, next, facts };
     });
     // A vector with a known norm needs an unknown of its own in a Gram matrix.

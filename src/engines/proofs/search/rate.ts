@@ -5,6 +5,7 @@
  * bisection. A template lists the terms that the Lyapunov function may have (`templates.ts`).
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { InstanceError, UnsupportedError } from '../../../common/errors.js';
 import { apply, literal, NOW, reference } from '../../../language/ir/build.js';
 import { evaluate } from '../../../language/ir/formula.js';
@@ -221,7 +222,7 @@ function lyapunovText({ program, problem }: Solution): string {
       coordinatesOf(value).length > 0 ? Number.NaN : toNumber(ratio(value.numerator.get(0n)!, value.integer));
     return toNumber(problem.values[unknown as number]) * toNumber(weight) * scale;
   });
-  const largest = Math.max(...coefficients.map(Math.abs));
+  const largest = maxOf(coefficients.map(Math.abs));
   const visibleTerms = terms.flatMap(({ text }, i) =>
     Math.abs(coefficients[i]) > VISIBLE * largest
       ? [[String(Number((coefficients[i] / largest).toPrecision(3))), text] as const]

@@ -6,6 +6,7 @@
  * coefficients, the constant is set to 1. The powers are recorded, so that the finished proof can restore it.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import * as P from '../../../numerics/exact/polynomial.js';
 import { ONE, plus, type Rational, ratio, ZERO } from '../../../numerics/exact/rational.js';
 import { backSubstitute, type ExactRow, triangularize } from '../../../numerics/sdp/blocks/elimination.js';
@@ -69,7 +70,7 @@ function removeUnit({ parts, terms }: TemplateForms, index: number): void {
         rows.set([...row].map(([column, { numerator }]) => `${column} ${numerator}`).join(), row);
       }
   }
-  const pivots = triangularize([...rows.values()], (row) => Math.max(...row.keys()));
+  const pivots = triangularize([...rows.values()], (row) => maxOf(row.keys()));
   const values: Rational[] = backSubstitute(pivots, [ONE, ...[...columns].map(() => ZERO)]);
   if (pivots.some(({ pivot }) => pivot === 0) || values.some(({ denominator }) => denominator !== 1n)) return;
   const exponentOf = (of: unknown): number => (columns.has(of) ? Number(values[columns.get(of)!].numerator) : 0);

@@ -1,5 +1,6 @@
 /** Describes the problem and the parameters of runs, in the setting of a result and in the caption of its figure. */
 
+import { append, maxOf, minOf } from '../../../common/arrays.js';
 import { formatNumber } from '../../../common/layout.js';
 import { symbolText } from '../../../model/simulation/describe.js';
 import { methodSymbols } from '../planRun.js';
@@ -14,7 +15,7 @@ const ORIGINS = { scenario: 'certified', data: 'certified', function: 'declared'
 const CONSTANTS = ['L', 'Lmax', 'mu', 'sigma2'];
 
 const isTrained = ({ noise }: MeasuredCurve): boolean => noise === OWN_TRAINING_SET;
-const mostRuns = (curves: readonly MeasuredCurve[]): number => Math.max(...curves.map(({ runs }) => runs));
+const mostRuns = (curves: readonly MeasuredCurve[]): number => maxOf(curves.map(({ runs }) => runs));
 
 /**
  * Says where the constants and the optimum of a problem come from.
@@ -81,14 +82,14 @@ export function listDetails(on: RunnableProblem, outcomes: readonly Outcome[]): 
 function describeTraining(outcomes: readonly Outcome[]): string[] {
   const sizes = outcomes.flatMap(({ plan }) => (plan.underTest.theorem.training ? sizesOf(plan) : []));
   const counts = sizes.map(({ n, m }) => n * m);
-  const range = new Set([Math.min(...counts), Math.max(...counts)]);
+  const range = new Set([minOf(counts), maxOf(counts)]);
   return counts.length > 0 ? [`each run draws ${[...range].join(' to ')} training examples`] : [];
 }
 
 /** Lists the parameters of a curve, and marks those that the user did not give. */
 export function describeParameters(curve: Curve, outcome: Outcome, on: RunnableProblem): string[] {
   const parts = (outcome.alone ? ofMethod(curve, outcome) : ofTheorem(curve, outcome, on)).filter(Boolean);
-  parts.push(...describeTraining([outcome]));
+  append(parts, describeTraining([outcome]));
   const arbitrary = describeArbitraryValues(outcome.plan.underTest, outcome.plan.testCase);
   return [
     ...(parts.length > 0 ? [`${curve.name}: ${parts.join('; ')}`] : []),

@@ -9,6 +9,7 @@
  * family is one combination of scenarios whose problems can be scaled (`space.ts`).
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { isOutOfWork, noteCutShort, workLeft } from '../../../common/work.js';
 import { UnitError } from '../../../language/check/units.js';
 import { freeSymbols } from '../../../language/ir/formula.js';
@@ -248,7 +249,7 @@ class AsymptoticTest {
     const settled = this.search.profiles.flatMap((other) =>
       other.maxima.filter(({ point }) => point.level <= BOX_LEVELS || this.trends.get(other) === 'flat'),
     );
-    return Math.max(1.2 * Math.max(0, ...settled.map(({ low }) => low)), 1.5 * (maxima[1]?.value ?? 0));
+    return Math.max(1.2 * Math.max(0, maxOf(settled.map(({ low }) => low))), 1.5 * (maxima[1]?.value ?? 0));
   }
 
   private profileWith(trend: Trend): Profile | undefined {

@@ -6,6 +6,7 @@
  * a piecewise geometric sequence that a local search tunes. A test case that gives no comparison, as after an overflow,
  * is skipped and counted.
  */
+import { maxOf } from '../../../common/arrays.js';
 import { abortingAfter, isOutOfWork, workDone } from '../../../common/work.js';
 import type { Claim } from '../../../model/definitions/claim.js';
 import type { GeneratorForm } from '../../../model/problems/generators.js';
@@ -39,8 +40,8 @@ const PATTERNS: readonly Pattern[] = [
   (indices, lengths) => Number(indices.every((i, axis) => i === lengths[axis] - 1)),
   // The identity matrix, or alternating signs.
   ([i, j]) => (j === undefined ? pow(-1, i) : Number(i === j)),
-  (indices) => 1 / Math.sqrt(1 + Math.max(...indices)),
-  (indices) => 1 / (1 + Math.max(...indices)),
+  (indices) => 1 / Math.sqrt(1 + maxOf(indices)),
+  (indices) => 1 / (1 + maxOf(indices)),
   (_, [length]) => 1 / length,
   ([i], [length]) => (i + 1) / length,
   (_, __, random) => random.sign(),
@@ -138,7 +139,7 @@ class LargeDataSearch {
 
   /** Doubles some sizes together, until a test case is too expensive or the sizes reach the ends of their ranges. */
   private grow(names: readonly string[]): void {
-    const largest = Math.min(MAX.integer, Math.max(...names.map((name) => this.hypotheses[name][1])));
+    const largest = Math.min(MAX.integer, maxOf(names.map((name) => this.hypotheses[name][1])));
     const uniform = PATTERNS.map((pattern) => this.family(names, pattern));
     const hasArrays = Object.values(this.form.fields).some(({ form }) => form.kind === 'list');
     for (let size = 8; size < 2 * largest && !this.isRefuted && !isOutOfWork(); size *= 2) {

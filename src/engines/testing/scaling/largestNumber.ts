@@ -1,5 +1,6 @@
 /** Finds the most extreme number in a theorem. Runs must be much longer than this number to show an asymptotic rate. */
 
+import { maxOf } from '../../../common/arrays.js';
 import { evaluate } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import { scalarOperation } from '../../../language/ir/scalarOperations.js';
@@ -18,7 +19,7 @@ export function largestNumber({ method, methodArguments: formulas, parameters, c
     ...claims.flatMap(({ right, when }) => (when ? [right, when] : right)),
   ].flatMap(constantsIn);
   const sizes = constants.flatMap((c) => [c, 1 / c, 1 / (1 - c)]).map(Math.abs);
-  return Math.max(1, ...sizes.filter(Number.isFinite));
+  return Math.max(1, maxOf(sizes.filter(Number.isFinite)));
 }
 
 /** Returns the values of the largest subexpressions that consist of numbers, such as 2^(-24). */

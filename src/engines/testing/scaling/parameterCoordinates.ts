@@ -6,6 +6,7 @@
  * `coordinate(key, [a, b])` has the range [4^(a*level), 4^(b*level)], and `LEVEL_STEP` is log(4).
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { numeralValue } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import type { ParameterRule } from '../../../model/definitions/theorem.js';
@@ -42,7 +43,7 @@ export function parameterCoordinates({ theorem }: TheoremUnderTest, isHidden: (n
       Object.fromEntries(free.map((parameter) => [parameter.name, parameter.choose(valueIn(logs, parameter))])),
     /** An integer parameter may be a batch size or a number of workers, which multiplies the work. */
     largestCount: (logs: Logs): number =>
-      Math.max(1, ...free.map((parameter) => (parameter.isCount ? valueIn(logs, parameter) : 1))),
+      Math.max(1, maxOf(free.map((parameter) => (parameter.isCount ? valueIn(logs, parameter) : 1)))),
   };
 }
 

@@ -6,6 +6,7 @@
  * drives one coordinate to infinity or to 0. Its profile has the largest ratio at each level, with that coordinate at
  * the end of its range and all others free. Fixing the others would confuse n + kappa with n*kappa.
  */
+import { append, maxOf } from '../../../common/arrays.js';
 import { abortingAfter, countWork, isOutOfWork, WORK_PER_SECOND, workDone, workLeft } from '../../../common/work.js';
 import type { TestCase } from '../../../model/simulation/prepareTestCase.js';
 import { type Stream, stream } from '../../../numerics/random.js';
@@ -147,7 +148,7 @@ export class ProfileSearch {
     }
     if (found.length === 0) return false;
     const maximum = this.unbiasedMaximum(found, budget, isGlobal);
-    this.measurements.push(...(this.meter.isRandom ? [maximum] : found));
+    append(this.measurements, this.meter.isRandom ? [maximum] : found);
     profile.runnersUp = families.flatMap(
       (family) => this.best(found.filter(({ point }) => point.family === family)) ?? [],
     );
@@ -171,7 +172,7 @@ export class ProfileSearch {
   isRedundant({ isOptional, maxima }: Profile): boolean {
     const others = this.profiles.flatMap((other) => (other.isOptional ? [] : other.maxima));
     const inBox = ({ point }: Measurement): boolean => point.level <= BOX_LEVELS;
-    const largest = Math.max(0, ...others.filter(inBox).map(({ high }) => high));
+    const largest = Math.max(0, maxOf(others.filter(inBox).map(({ high }) => high)));
     return isOptional && (maxima.findLast(inBox)?.low ?? 0) <= 1.2 * largest;
   }
 

@@ -6,6 +6,7 @@
  * ratio has a band of two standard errors.
  */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import { pow } from '../../../numerics/pow.js';
 import type { Direction } from './coordinates.js';
 import { BOX_LEVELS, type Measurement, type Profile } from './profiles.js';
@@ -48,8 +49,8 @@ export function trendOf(maxima: readonly Band[], options: TrendOptions): Trend {
   if (options.hidesLogarithms && persistence(exponents) < 0.9 && maxima.length >= BOX_LEVELS + 2) return 'flat';
   if (persistence(increments) < 0.7 && last.value < 1.25 * recent[2].value) return 'flat';
   // A large rise counts even if it is within the sampling error, which is no reason to call the constant bounded.
-  if (last.value > 1.4 * Math.max(...values.slice(0, -2))) return 'rising';
-  const isNewRecord = last.low > 1.1 * Math.max(...maxima.slice(0, -2).map(({ high }) => high));
+  if (last.value > 1.4 * maxOf(values.slice(0, -2))) return 'rising';
+  const isNewRecord = last.low > 1.1 * maxOf(maxima.slice(0, -2).map(({ high }) => high));
   return isNewRecord && last.value > 1.03 * recent[3].value ? 'rising' : 'flat';
 }
 
@@ -141,7 +142,7 @@ export function growthFactors(
     const remaining = Math.log(largest((level) => level >= 4) / largest((level) => level <= 2)) || 0;
     return { text: best.text, score: best.error + Math.max(0, remaining - 0.3) - (direction === followed ? 0.15 : 0) };
   });
-  const least = Math.min(...fits.map(({ score }) => score));
+  const least = minOf(fits.map(({ score }) => score));
   return fits
     .filter(({ score }) => score < least + 0.3)
     .sort((a, b) => a.score - b.score)

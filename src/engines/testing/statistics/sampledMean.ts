@@ -4,6 +4,7 @@
  * moments.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { BoundlabError } from '../../../common/errors.js';
 import { ALPHA_LIMIT, MARGIN_EQUALITY } from '../../../model/simulation/samplingSchedule.js';
 import { type Assessment, assessMean, type SampledClaim } from './assessment.js';
@@ -96,7 +97,7 @@ export class SampledMean implements SampledClaim {
 
   get alternative(): string {
     const logs = this.tests.map((side) => side.evidence.logE());
-    return this.tests[logs.indexOf(Math.max(...logs))]?.alternative ?? 'nothing';
+    return this.tests[logs.indexOf(maxOf(logs))]?.alternative ?? 'nothing';
   }
 
   /**

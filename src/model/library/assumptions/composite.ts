@@ -1,5 +1,6 @@
 /** Assumptions on composite and constrained problems, and on their oracles. */
 
+import { maxOf } from '../../../common/arrays.js';
 import { plainKernels } from '../../../numerics/kernels.js';
 import { pow } from '../../../numerics/pow.js';
 import type { Stream } from '../../../numerics/random.js';
@@ -37,7 +38,7 @@ function betterThanProx(
 
 /** Samples points at many distances from p. */
 function around(p: Float64Array, stream: Stream, count = 40): Float64Array[] {
-  const size = Math.max(1, ...Array.from(p, Math.abs));
+  const size = Math.max(1, maxOf(Array.from(p, Math.abs)));
   return Array.from({ length: count }, () => {
     const stepLength = size * pow(10, 1 - 6 * stream.uniform());
     return Float64Array.from(p, (pi) => pi + stepLength * stream.normal());

@@ -1,5 +1,6 @@
 /** Assumptions on finite sums and their components. */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import { plainKernels } from '../../../numerics/kernels.js';
 import { assumption } from '../../problems/assumption.js';
 import { implication } from '../../problems/facts.js';
@@ -117,7 +118,7 @@ export const meanSmooth = assumption({
         const change = norm(difference(g, first.g)) - rounding(norm(g), norm(first.g));
         return change > 0 ? change / norm(difference(x, first.x)) : 0;
       });
-      return Math.max(...slopes);
+      return maxOf(slopes);
     });
     const mean = largest.reduce((sum, slope) => sum + slope, 0) / largest.length;
     return mean > L * (1 + 1e-9) ? `the mean of their largest curvatures is at least ${mean}` : undefined;
@@ -134,8 +135,8 @@ export const meanStronglyConvex = assumption({
   audit({ problem }, [mu], stream) {
     const least = (problem?.components ?? []).map((component) => {
       const [first, ...others] = sampledPoints(problem!, component, stream, 24);
-      return Math.min(
-        ...others.map(({ x, g }) => {
+      return minOf(
+        others.map(({ x, g }) => {
           const step = x.map((xi, i) => xi - first.x[i]);
           return (
             dot(

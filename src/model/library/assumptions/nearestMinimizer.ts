@@ -1,5 +1,6 @@
 /** The assumption that x* is the minimizer nearest to the initial point, for problems with several minimizers. */
 
+import { hypotOf } from '../../../common/arrays.js';
 import { plainKernels } from '../../../numerics/kernels.js';
 import type { Stream } from '../../../numerics/random.js';
 import { assumption } from '../../problems/assumption.js';
@@ -40,7 +41,7 @@ export const nearestMinimizer = assumption({
     const initialError = difference(start, xStar);
     for (let attempt = 0; attempt < TRIES; attempt++) {
       const direction = difference(otherMinimizer(problem, stream), xStar);
-      const length = Math.hypot(...direction);
+      const length = hypotOf(direction);
       const component = dot(initialError, direction) / length;
       if (!(Math.abs(component) > 1e-6 * Math.sqrt(dot(initialError, initialError)))) continue;
       const nearer = xStar.map((xi, i) => xi + (component / length) * direction[i]);

@@ -1,5 +1,6 @@
 /** Assumptions on monotone operators and nonexpansive maps. */
 
+import { maxOf } from '../../../common/arrays.js';
 import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
 import { assumption } from '../../problems/assumption.js';
 import { implication, type Rule } from '../../problems/facts.js';
@@ -77,7 +78,7 @@ export const zero = assumption({
     const { A, B } = problem?.operators ?? {};
     if (!problem?.minimizer || !A) return 'the problem gives no operator A or no zero';
     const target = Float64Array.from(problem.minimizer);
-    const size = Math.max(1, ...target.map(Math.abs));
+    const size = Math.max(1, maxOf(target.map(Math.abs)));
     const none = new Float64Array(problem.dim);
     if (!B) return testValue(A, target, none, size);
     const [withValues, other] = A.apply ? [A, B] : [B, A];
@@ -98,15 +99,15 @@ function testValue(
   const image = new Float64Array(x.length);
   if (apply) {
     apply(FLOAT, scalars(x), scalars(image));
-    const residual = Math.max(...image.map((u, i) => Math.abs(u + value[i])));
-    return residual > SOLVED * Math.max(1, ...value.map(Math.abs))
+    const residual = maxOf(image.map((u, i) => Math.abs(u + value[i])));
+    return residual > SOLVED * Math.max(1, maxOf(value.map(Math.abs)))
       ? `values at x* add up to ${residual}, not to 0`
       : undefined;
   }
   if (!resolvent) return 'the operator has neither values nor a resolvent';
   image.set(x.map((xi, i) => xi - value[i]));
   resolvent(FLOAT, scalars(image), FLOAT.of(1), scalars(image));
-  const residual = Math.max(...difference(image, x).map(Math.abs));
+  const residual = maxOf(difference(image, x).map(Math.abs));
   return residual > SOLVED * size ? `a resolvent moves x* by ${residual}` : undefined;
 }
 

@@ -5,6 +5,7 @@
  * changes, to show that the claim fails for a modified computation.
  */
 
+import { hypotOf, maxOf } from '../../../common/arrays.js';
 import { countWork } from '../../../common/work.js';
 import { parseFormula } from '../../../language/check/formula.js';
 import { compile, freeSymbols } from '../../../language/ir/formula.js';
@@ -218,10 +219,8 @@ class Context<V> implements ComputationContext<V> {
           return Math.sqrt(A.toNumber(space.dot(out, out)));
         };
         // The scale of the gradient, at about the distance that the run has traveled.
-        const size = 1 + Math.hypot(...limit) + Math.hypot(...start);
-        const nearbyNorm = Math.max(
-          ...limit.map((_, i) => gradientNormAt(limit.map((xj, j) => (i === j ? xj + size : xj)))),
-        );
+        const size = 1 + hypotOf(limit) + hypotOf(start);
+        const nearbyNorm = maxOf(limit.map((_, i) => gradientNormAt(limit.map((xj, j) => (i === j ? xj + size : xj)))));
         return gradientNormAt(limit) <= SOLVED * nearbyNorm;
       };
       const variance = (name: string): number => {

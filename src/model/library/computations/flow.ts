@@ -1,5 +1,6 @@
 /** The Dormand-Prince method for ordinary differential equations. */
 
+import { maxOf } from '../../../common/arrays.js';
 import { pow } from '../../../numerics/pow.js';
 import { addScaled, type RealVector } from './vectors.js';
 
@@ -54,8 +55,8 @@ export function flow(
       const slopes = [first];
       for (let s = 1; s < STAGES.length; s++)
         slopes.push(velocity(addScaled(x, h, combined(slopes, STAGES[s])), t + TIMES[s] * h));
-      const off = Math.max(...combined(slopes, ERROR).map((e) => Math.abs(h * e)));
-      const allowed = accuracy * (1 + Math.max(...x.map(Math.abs)));
+      const off = maxOf(combined(slopes, ERROR).map((e) => Math.abs(h * e)));
+      const allowed = accuracy * (1 + maxOf(x.map(Math.abs)));
       if (off <= allowed) {
         x = addScaled(x, h, combined(slopes.slice(0, -1), STAGES[6]));
         // The last stage is at the end of the step: the next one begins with it.

@@ -1,5 +1,6 @@
 /** Standard graphs and their mixing matrices. */
 
+import { maxOf } from '../../../common/arrays.js';
 import { pow } from '../../../numerics/pow.js';
 import { metropolis } from '../../problems/functions/mixingMatrix.js';
 import { mean, type RealVector, type Rows, singularValues, tabulate } from './vectors.js';
@@ -58,7 +59,7 @@ export const localDegreeWeights = (n: number, edges: Edges): Rows => metropolis(
  * mixingRate([[0.75, 0.25], [0.25, 0.75]]); // 0.5
  */
 export const mixingRate = (W: Rows): number =>
-  Math.max(...singularValues(W.map((row) => row.map((weight) => weight - 1 / W.length))));
+  maxOf(singularValues(W.map((row) => row.map((weight) => weight - 1 / W.length))));
 
 /**
  * Computes `sum_i (x_i - mean(x))^2`.

@@ -1,5 +1,6 @@
 /** Monotone linear operators that are given by their complex eigenvalues. */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import type { Operator } from '../problem.js';
 import { roundedDown, roundedUp } from './noiseFacts.js';
@@ -66,12 +67,12 @@ const squared = ({ real, imaginary }: InvariantPlane): number => real * real + i
 
 /** Returns the strong monotonicity constant of a {@link normalOperator}: the smallest real part of an eigenvalue. */
 export function leastReal(planes: readonly InvariantPlane[]): number {
-  return Math.min(...planes.map(({ real }) => real));
+  return minOf(planes.map(({ real }) => real));
 }
 
 /** Returns the Lipschitz constant of a {@link normalOperator}: the largest modulus of an eigenvalue, rounded up. */
 export function largestModulus(planes: readonly InvariantPlane[]): number {
-  return roundedUp(Math.sqrt(Math.max(...planes.map(squared))));
+  return roundedUp(Math.sqrt(maxOf(planes.map(squared))));
 }
 
 /**
@@ -79,5 +80,5 @@ export function largestModulus(planes: readonly InvariantPlane[]): number {
  * rounded down.
  */
 export function leastInverse(planes: readonly InvariantPlane[]): number {
-  return roundedDown(Math.min(...planes.map((plane) => plane.real / squared(plane))));
+  return roundedDown(minOf(planes.map((plane) => plane.real / squared(plane))));
 }

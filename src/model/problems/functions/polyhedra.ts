@@ -1,5 +1,6 @@
 /** Proximal operators of polyhedral functions and sets. */
 
+import { maxOf } from '../../../common/arrays.js';
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import type { Proximal } from '../problem.js';
 import { perField } from './buildingBlock.js';
@@ -50,7 +51,7 @@ export function polytope(vertices: Rows): Proximal {
     const { points, costs } = over(A);
     return combination(A, points, hullWeights(A, A.of(1), x, points, costs));
   };
-  const size = Math.max(...vertices.flat().map(Math.abs));
+  const size = maxOf(vertices.flat().map(Math.abs));
   return {
     value(A, x) {
       const { projected } = over(A);

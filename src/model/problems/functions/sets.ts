@@ -1,5 +1,6 @@
 /** Projections onto boxes and the simplex, and linear minimization over them. */
 
+import { maxOf } from '../../../common/arrays.js';
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import { expectLength } from '../expectLength.js';
 import type { Problem, Proximal } from '../problem.js';
@@ -29,7 +30,7 @@ export function boxSet(low: readonly number[], high: readonly number[]): Proxima
   return {
     value: (A, x) => {
       const inside = low.every((l, i) => {
-        const size = Math.max(...[l, high[i]].filter(Number.isFinite).map(Math.abs), 0);
+        const size = Math.max(maxOf([l, high[i]].filter(Number.isFinite).map(Math.abs)), 0);
         const slack = A.of(ULPS * A.epsilon * size);
         return A.compare(A.add(x[i], slack), A.of(l)) >= 0 && A.compare(A.sub(x[i], slack), A.of(high[i])) <= 0;
       });

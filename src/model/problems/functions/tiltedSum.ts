@@ -1,5 +1,6 @@
 /** A finite sum of quadratics whose components have different minimizers. */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import type { ScenarioProblem } from '../declaredFacts.js';
 import { diagonalQuadratic } from './diagonalQuadratic.js';
 import { cancelling, meanSquare, planted } from './finiteSum.js';
@@ -30,10 +31,10 @@ export function tiltedSum({ curvatures, linearTerms, minimizer, start }: TiltedS
     {
       S: roundedUp(componentGaps.reduce((sum, gap) => sum + gap, 0) / componentGaps.length),
       n: curvatures.length,
-      mui: Math.min(...curvatures.flat()),
-      Li: Math.max(...curvatures.flat()),
-      mu: roundedDown(Math.min(...means)),
-      L: roundedUp(Math.max(...means)),
+      mui: minOf(curvatures.flat()),
+      Li: maxOf(curvatures.flat()),
+      mu: roundedDown(minOf(means)),
+      L: roundedUp(maxOf(means)),
       sigma2: roundedUp(meanSquare(tilts)),
     },
   );

@@ -1,5 +1,6 @@
 /** Computes the constants of distributed problems in which each worker has a quadratic. */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import { largestEigenvalue, smallestEigenvalue } from '../../../numerics/spectrum.js';
 
 type Matrix = readonly (readonly number[])[];
@@ -28,7 +29,7 @@ const safetyFactor = (all: readonly Matrix[]): number => (all.length > 1 ? 1 + 1
 /** Returns the smoothness constants of the quadratics with these Hessians and of their mean, rounded up. */
 export function smoothness(all: readonly Matrix[]) {
   return {
-    Li: Math.max(...all.map(largestEigenvalue)),
+    Li: maxOf(all.map(largestEigenvalue)),
     L: largestEigenvalue(meanMatrix(all)) * safetyFactor(all),
     Lt: meanSquareSmoothness(all) * safetyFactor(all),
   };
@@ -44,7 +45,7 @@ export function similarity(all: readonly Matrix[]) {
 /** Returns the strong convexity constants of the quadratics with these Hessians and of their mean, rounded down. */
 export function convexity(all: readonly Matrix[]) {
   return {
-    mui: Math.min(...all.map(smallestEigenvalue)),
+    mui: minOf(all.map(smallestEigenvalue)),
     mu: smallestEigenvalue(meanMatrix(all)) / safetyFactor(all),
   };
 }

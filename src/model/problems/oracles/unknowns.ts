@@ -3,6 +3,7 @@
  * not in simulated runs (`coordinates`); see ../oracleDefinition.ts.
  */
 
+import { hypotOf } from '../../../common/arrays.js';
 import { pow } from '../../../numerics/pow.js';
 import type { Stream } from '../../../numerics/random.js';
 import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
@@ -41,7 +42,7 @@ export const anyPoint = defineOracle<(index: number, out: Vector, stream: Stream
       const center = stream.index(2) === 0 ? start : minimizer;
       const size = pow(10, 1 - 3 * stream.uniform());
       const along = stream.normal();
-      const across = stream.index(3) === 0 ? 0 : Math.hypot(...offset);
+      const across = stream.index(3) === 0 ? 0 : hypotOf(offset);
       return center.map((entry, i) => entry + size * (along * offset[i] + across * stream.normal()));
     };
     return (index, out, stream) => {

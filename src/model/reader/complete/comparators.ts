@@ -3,6 +3,7 @@
  * Each becomes a variable of the method whose initial value an adversary chooses.
  */
 
+import { append } from '../../../common/arrays.js';
 import {
   flattened,
   offsetOf,
@@ -167,6 +168,9 @@ function plainSymbols(nodes: readonly Node[]): Node[] {
   const others = nodes.flatMap((node) =>
     node.kind === 'power' ? node.base : node.kind === 'derivative' ? (node.subscript ?? []) : [],
   );
-  others.push(...nodes.flatMap((node) => (node.kind === 'bracket' && node.callee.name === 'Var' ? node.args : [])));
+  append(
+    others,
+    nodes.flatMap((node) => (node.kind === 'bracket' && node.callee.name === 'Var' ? node.args : [])),
+  );
   return nodes.filter((node) => bareName(node) && !bound.includes(bareName(node)!) && !others.includes(node));
 }

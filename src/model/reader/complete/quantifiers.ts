@@ -1,5 +1,6 @@
 /** Keeps a quantifier such as `∀ k >= 3` with the formulas in the same entry of `where`. */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import { offsetOf, offsetsUsed, scriptsOf } from '../../../language/check/targets.js';
 import type { Notation } from '../../../language/ir/nodes.js';
 import { allNodes, type Binder, bareName, type Node, nameNode } from '../../../language/syntax/ast.js';
@@ -66,7 +67,7 @@ export class Quantifiers {
       ...this.setting.claims,
       ...this.relations.filter((other) => other !== definition).flatMap(sidesOf),
     ];
-    const ahead = Math.min(...offsetsUsed(name, counter, formulas)) - offsetsUsed(name, counter, [definition.left])[0];
+    const ahead = minOf(offsetsUsed(name, counter, formulas)) - offsetsUsed(name, counter, [definition.left])[0];
     if (!(ahead > 0 && ahead < Infinity)) return false;
     const { lower, upper } = limitsOf(range, counter) ?? {};
     if (lower && !upper && firstIndex(lower) - ahead <= first) return true;
@@ -80,7 +81,7 @@ export class Quantifiers {
   /** 1 if a claim has x_{T+1}, and so needs the iteration T. */
   private get beyondHorizon(): number {
     const { claims, variables, notation } = this.setting;
-    return Math.max(0, ...[...variables].flatMap((name) => offsetsUsed(name, notation!.horizon, claims)));
+    return Math.max(0, maxOf([...variables].flatMap((name) => offsetsUsed(name, notation!.horizon, claims))));
   }
 
   /** Returns the conditions on k under which a condition is assumed, or undefined if it is not about all iterations. */
@@ -182,7 +183,7 @@ export class Quantifiers {
         .filter(({ variable }) => variable.name === symbol)
         .map((binder) => (binder.lower ? (offsetOf(binder.lower.value)?.offset ?? 0) : 0));
       if (symbol && starts.length === 0) return offset >= shift;
-      return (symbol ? Math.min(...starts) : 0) + offset >= firstIndex(lower) + shift;
+      return (symbol ? minOf(starts) : 0) + offset >= firstIndex(lower) + shift;
     };
     const term = nodes.find(
       (node) => node.kind === 'name' && node.name === headOf(left) && !node.subscripts.slice(-1).every(isDefined),

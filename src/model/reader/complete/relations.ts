@@ -1,5 +1,6 @@
 /** Splits a list of hypotheses, such as `0 < η ≤ 1/L` and `κ = L/μ`, into single definitions and comparisons. */
 
+import { append } from '../../../common/arrays.js';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
 import {
   allNodes,
@@ -99,13 +100,14 @@ export function relationsIn(items: readonly Item[]): Relation[] {
     const subject = condition?.kind === 'member' ? condition.element : condition?.kind === 'binary' && condition.left;
     const own = relationsOf(statement).map((relation) => ({ ...relation, isQuantifier, quantified }));
     for (const name of sharing)
-      relations.push(
-        ...own.map((relation) => {
+      append(
+        relations,
+        own.map((relation) => {
           const side = relation.left === subject || !('right' in relation) ? 'left' : 'right';
           return { ...relation, [side]: name };
         }),
       );
-    relations.push(...own);
+    append(relations, own);
     sharing = [];
   }
   const hint = 'Write a definition such as kappa = L/mu, or a condition such as eta <= 1/L.';

@@ -4,6 +4,7 @@
  * j.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { FILTRATIONS } from '../../../language/check/claim.js';
 import { SAMPLE_ORACLE } from '../../../language/check/samples.js';
 import { offsetOf } from '../../../language/check/targets.js';
@@ -178,7 +179,7 @@ class Conditions {
     const inside = this.drawsIn(mean.operand, now);
     if (lastGiven === LONG_AGO || inside.length === 0) return [];
     const outside = this.drawsIn(root, now, isMean);
-    return [{ mean, inside: Math.max(...inside) - lastGiven, outside: Math.max(...outside) - lastGiven }];
+    return [{ mean, inside: maxOf(inside) - lastGiven, outside: maxOf(outside) - lastGiven }];
   }
 
   /** Returns the time of the last draw before step 0 of a loop. It is -1 if x_{k+1} uses ξ_k. */
@@ -186,8 +187,8 @@ class Conditions {
     const scriptOf = (line: Line): Node | undefined =>
       targetOf(line)!.subscripts.find((script) => indexSymbol(script) === index);
     const lines = this.methodLines.filter(scriptOf);
-    const step = Math.max(...lines.map((line) => offsetOf(scriptOf(line)!)?.offset ?? 0));
-    return Math.max(...lines.flatMap(({ left }) => this.drawsIn(left, new Map([[index, -step]]))));
+    const step = maxOf(lines.map((line) => offsetOf(scriptOf(line)!)?.offset ?? 0));
+    return maxOf(lines.flatMap(({ left }) => this.drawsIn(left, new Map([[index, -step]]))));
   }
 
   /**
@@ -210,7 +211,7 @@ class Conditions {
     const ofChildren = childNodes(node).flatMap((child) => this.drawsIn(child, inner, isSkipped, active));
     const [use] = namesIn([node]);
     if (!use) return ofChildren;
-    const own = Math.max(...use.subscripts.map((script) => timeOf(script, times)));
+    const own = maxOf(use.subscripts.map((script) => timeOf(script, times)));
     const lines = this.text.lines.filter((line) => targetOf(line)!.name === use.name);
     if (lines.length === 0) return isRandomCall(node) ? [own, ...ofChildren] : ofChildren;
     if (active.includes(use.name)) return this.isRandom(use.name) ? [LONG_AGO, ...ofChildren] : ofChildren;
@@ -245,7 +246,7 @@ class Conditions {
       (symbol ? timeOf(part.subscripts[0], times) === 0 : structureOf(part) === structureOf(given));
     const lastGiven = this.lastGivenDraw(this.counter);
     const isState = sequencesOf(this.text, this.counter).some(({ name }) => name === given.name);
-    const isComplete = lastGiven === LONG_AGO || Math.max(...this.drawsIn(given, now)) === lastGiven;
+    const isComplete = lastGiven === LONG_AGO || maxOf(this.drawsIn(given, now)) === lastGiven;
     const draws = this.drawsIn(operand, now, isGiven);
     if (!isState || given.subscripts.length > 1 || !isComplete || draws.some((time) => time <= lastGiven))
       fail(

@@ -1,5 +1,6 @@
 /** Finds what an expression of a system depends on, and from which iteration on it has a value. */
 
+import { maxOf } from '../../../common/arrays.js';
 import { COUNTER } from '../../../language/ir/build.js';
 import type { Expr, Variable } from '../../../language/ir/nodes.js';
 import { type Visited, valuesFor } from '../../../language/ir/randomness.js';
@@ -26,7 +27,7 @@ export function reachedBy(expr: Expr): Expr[] {
 
 /** Returns the first iteration from `start` on in which all terms of some formulas exist. */
 export function firstIterationOf(formulas: readonly Expr[], start: number): number {
-  const first = Math.max(start, ...formulas.map((formula) => firstValid(formula, COUNTER, start)));
+  const first = Math.max(start, maxOf(formulas.map((formula) => firstValid(formula, COUNTER, start))));
   return first === start ? start : firstIterationOf(formulas, first);
 }
 
@@ -59,5 +60,5 @@ function firstValid(expr: Expr, index: Variable, from: number, active: ReadonlyS
   };
   // A conditional may treat the first iterations separately.
   const args = expr.op === 'if' ? expr.args.slice(0, 1) : expr.args;
-  return Math.max(-Infinity, ...own(), ...args.map((arg) => firstValid(arg, index, from, active)));
+  return Math.max(-Infinity, maxOf(own()), maxOf(args.map((arg) => firstValid(arg, index, from, active))));
 }

@@ -1,5 +1,6 @@
 /** Lists the states of a system on which its conditional expectations are conditional. */
 
+import { maxOf } from '../../../common/arrays.js';
 import {
   COUNT,
   literal,
@@ -50,7 +51,7 @@ export function findHistory(
   const loops = innerMean ? ofMethod.filter(([defined, axis]) => innerAxisOf(defined, axis) >= 0) : [];
   const innerOffset = ([defined, axis]: (typeof loops)[number]): number =>
     offsetAlong(defined, innerAxisOf(defined, axis));
-  const innerStep = Math.max(...loops.map(innerOffset));
+  const innerStep = maxOf(loops.map(innerOffset));
   const inner = loops.map((loop) => {
     const [defined, axis] = loop;
     const indices = new Map([

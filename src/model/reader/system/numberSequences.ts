@@ -3,6 +3,7 @@
  * `a_{k+1} <= (1 - c/k)*a_k + b/k^2`.
  */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import { isOracleName } from '../../../language/check/calls.js';
 import { GRADIENT_NAMES } from '../../../language/check/samples.js';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
@@ -37,9 +38,7 @@ export function latestTerms(relation: Relation): SequenceTerm[] {
     .filter(({ symbol }) => !bound.includes(symbol));
   const offsetsOf = ({ node, symbol }: SequenceTerm): number[] =>
     terms.flatMap((other) => (other.node.name === node.name && other.symbol === symbol ? other.offset : []));
-  const latest = terms.filter(
-    (term) => term.offset === Math.max(...offsetsOf(term)) && term.offset > Math.min(...offsetsOf(term)),
-  );
+  const latest = terms.filter((term) => term.offset === maxOf(offsetsOf(term)) && term.offset > minOf(offsetsOf(term)));
   const chosen = latest.find(({ node }) => sidesOf(relation).includes(node)) ?? latest[0];
   return latest.filter(({ node }) => node.name === chosen.node.name);
 }

@@ -3,6 +3,7 @@
  * limits.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { bareName, type Node, nameNode } from '../../../language/syntax/ast.js';
 import { isFreeIn } from '../../../language/syntax/extent.js';
 import { fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.js';
@@ -90,7 +91,7 @@ const termsIn = (entry: Entry, name: string): SequenceTerm[] =>
 function limitedTerm(entry: Entry, next: SequenceTerm): SequenceTerm {
   const { name } = next.node;
   const terms = termsIn(entry, name);
-  const offset = Math.max(...terms.map((term) => term.offset));
+  const offset = maxOf(terms.map((term) => term.offset));
   const [term, another] = terms.filter((other) => other.offset === offset);
   const isAlone =
     entry.kind === 'member'

@@ -5,6 +5,7 @@
  * its depth of nesting.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { COUNTER } from '../../../language/ir/build.js';
 import type { Expr, Reference, Variable } from '../../../language/ir/nodes.js';
 import { isQuery, keyOf, offsetFrom, subexpressions, timeOf } from '../../../language/ir/traverse.js';
@@ -132,7 +133,7 @@ export class Builder {
       Math.max(
         0,
         this.blocks.findLastIndex(({ caseOf }) => caseOf),
-        ...levels,
+        maxOf(levels),
       ),
     );
   }

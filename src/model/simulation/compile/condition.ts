@@ -3,6 +3,7 @@
  * many. The caller writes the points into slots of the frame, which is the memory of the compiled code (`frame.ts`).
  */
 
+import { append } from '../../../common/arrays.js';
 import type { CheckedCondition, QuantifiedKind } from '../../../language/check/condition.js';
 import { quantifiedIn, START } from '../../../language/check/condition.js';
 import { apply, literal, magnitude } from '../../../language/ir/build.js';
@@ -91,7 +92,10 @@ export class CompiledCondition {
       if (current) this.quantify(current.kind, current.variable);
       if (remaining.length > 0) return this.stage(remaining.slice(1), remaining[0]);
       if (this.condition.when) this.applies = compileCondition(this.c, this.condition.when);
-      this.relations.push(...conjuncts(this.condition.holds).map((conjunct) => this.relation(conjunct)));
+      append(
+        this.relations,
+        conjuncts(this.condition.holds).map((conjunct) => this.relation(conjunct)),
+      );
     });
   }
 

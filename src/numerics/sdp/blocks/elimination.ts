@@ -1,5 +1,6 @@
 /** Sparse Gaussian elimination in rational arithmetic. */
 
+import { minOf } from '../../../common/arrays.js';
 import { isZero, minus, negated, over, plus, type Rational, times, ZERO } from '../../exact/rational.js';
 
 export type ExactRow = Map<number, Rational>;
@@ -23,7 +24,7 @@ export function triangularize(
   const users = new Map<number, Set<ExactRow>>();
   for (const row of rows) for (const column of row.keys()) users.set(column, (users.get(column) ?? new Set()).add(row));
   const uses = (column: number): number => users.get(column)!.size;
-  const fill = (row: ExactRow): number => (Math.min(...[...row.keys()].map(uses)) - 1) * row.size;
+  const fill = (row: ExactRow): number => (minOf([...row.keys()].map(uses)) - 1) * row.size;
   const eliminate = (other: ExactRow, row: ExactRow, pivot: number): void => {
     const weight = over(other.get(pivot)!, row.get(pivot)!);
     for (const [column, value] of row) {

@@ -7,6 +7,7 @@
  * @see Borwein and Wolkowicz (1981); Peyrl and Parrilo (2008).
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { indefiniteRow } from '../../exact/ldl.js';
 import * as Q from '../../exact/rational.js';
 import { pow } from '../../pow.js';
@@ -230,7 +231,7 @@ export class ConeProblem {
         j,
         size: Math.abs(Number(numerator) / Number(denominator)),
       }));
-      const large = Math.max(...sizes.map(({ size }) => size)) / 50;
+      const large = maxOf(sizes.map(({ size }) => size)) / 50;
       return sizes.filter(({ size }) => !(size < large)).reduce((a, b) => (uses(b.j) < uses(a.j) ? b : a)).j;
     };
     const pivots = triangularize(rows, choose, this.tick);

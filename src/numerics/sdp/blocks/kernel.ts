@@ -1,6 +1,7 @@
 /** Recognizes the rational subspace on which all solutions of a semidefinite block vanish. */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
+import { maxOf } from '../../../common/arrays.js';
 import { type Rational, ratio } from '../../exact/rational.js';
 
 /** A subspace in reduced echelon form: row i has a 1 in the column `pivots[i]`. */
@@ -42,7 +43,7 @@ function rationalSpan(vectors: readonly (readonly number[])[]): Kernel | undefin
   const pivots: number[] = [];
   for (const [i, row] of rows.entries()) {
     const sizes = row.map(Math.abs);
-    const pivot = sizes.indexOf(Math.max(...sizes));
+    const pivot = sizes.indexOf(maxOf(sizes));
     rows[i] = row.map((value) => value / row[pivot]);
     for (const other of rows) {
       const weight = other[pivot];

@@ -6,6 +6,7 @@
  * coefficients of one unknown, by the index of the equation.
  */
 
+import { maxOf } from '../../../common/arrays.js';
 import { cholesky, dot, inverse, plus, product, solveFactored } from './dense.js';
 
 export type SparseColumn = ReadonlyMap<number, number>;
@@ -51,7 +52,7 @@ function eliminateFree({ rowCount, free, blocks }: MarginProblem): { rows: Row[]
   for (const j of [...free.keys()].sort((a, b) => free[a].size - free[b].size)) {
     const size = (i: number): number => Math.abs(all[i].get(j) ?? 0);
     const candidates = [...users[j]].filter((i) => size(i) > 0);
-    const largest = Math.max(0, ...candidates.map(size));
+    const largest = Math.max(0, maxOf(candidates.map(size)));
     if (largest < 1e-11) {
       for (const i of candidates) all[i].delete(j);
       continue;

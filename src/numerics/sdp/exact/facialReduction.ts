@@ -1,5 +1,6 @@
 /** Exact facial reduction of the dual SDP, which must precede the rounding of a dual point to rationals. */
 
+import { append } from '../../../common/arrays.js';
 import { isZero, minus, over, type Rational, times, ZERO } from '../../exact/rational.js';
 import type { ExactProgram } from './exactProgram.js';
 import { along, applied, recessions, type SparseVector } from './recessions.js';
@@ -101,7 +102,7 @@ export function dualFace(program: ExactProgram, candidates: readonly SparseVecto
       const name = [...e.keys()].join();
       if (visited.has(name) || (e.size === 1 && rows.has([...e.keys()][0]))) continue;
       visited.add(name);
-      required.push(...vanishing(e));
+      append(required, vanishing(e));
       hasChanged = true;
     }
   };

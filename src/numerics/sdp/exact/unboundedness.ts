@@ -1,5 +1,6 @@
 /** Verifies in exact arithmetic that an SDP has an improving ray. */
 
+import { maxOf } from '../../../common/arrays.js';
 import { indefiniteRow } from '../../exact/ldl.js';
 import {
   commonDenominator,
@@ -39,7 +40,7 @@ export function growsForever(sdp: Sdp, gram: Float64Array, free: Float64Array): 
   const { order } = sdp;
   const length = Array.from({ length: order }, (_, i) => Math.sqrt(Math.max(0, gram[i * order + i])));
   const given = [...gram, ...free];
-  const unit = Math.max(...given.map(Math.abs));
+  const unit = maxOf(given.map(Math.abs));
   const values = given.map((value) => value / unit);
   const sizes = values.map((value, k) =>
     k < order * order ? (length[Math.floor(k / order)] * length[k % order]) / unit : Math.abs(value),

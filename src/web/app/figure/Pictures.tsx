@@ -1,5 +1,6 @@
 /** Draws the problem of a test case: a curve, a contour plot, a spectrum or a graph. */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import type { Curve, Graph, Picture, Plane, Spectrum } from '../../session/picture.js';
 import { type Box, eased } from './Course.js';
 import { contour, crossAt, lineThrough, type PixelPoint } from './paths.js';
@@ -124,10 +125,10 @@ function ownScale({ heights, values, runs }: Curve, box: Box): AxisScale {
   // A diverging run leaves the picture. Noise may carry runs far above an initial point near the minimizer.
   const reached =
     runs.length > 1
-      ? Math.max(start, ...ends)
-      : Math.min(Math.max(...heights.filter(finite), ...ends), 3 * start || Number.POSITIVE_INFINITY);
+      ? Math.max(start, maxOf(ends))
+      : Math.min(Math.max(maxOf(heights.filter(finite)), maxOf(ends)), 3 * start || Number.POSITIVE_INFINITY);
   const top = Math.max(reached, 1e-300) * 1.15;
-  const least = Math.min(0, ...values.filter(finite));
+  const least = Math.min(0, minOf(values.filter(finite)));
   return linear({ from: least, to: top, low: box.y + box.h, high: box.y }, 4);
 }
 
@@ -147,7 +148,7 @@ export function PlanePicture({ box, picture, step, isViolated, em, clip }: Commo
     left + (side * column) / count,
     box.y + side - (side * row) / count,
   ];
-  const top = Math.max(...values.flat().filter(finite));
+  const top = maxOf(values.flat().filter(finite));
   const points = run.map(([a, b]): PixelPoint | undefined => (finite(a) && finite(b) ? [x(a), y(b)] : undefined));
   const passed = Math.min(points.length - 1, Math.floor(step));
   const now = points[passed];
@@ -180,12 +181,12 @@ export function PlanePicture({ box, picture, step, isViolated, em, clip }: Commo
 /** Draws the initial and the final error along each eigenvector of a quadratic. */
 export function SpectrumPicture({ box, picture, em }: Common & { readonly picture: Spectrum }) {
   const { curvatures, start, end } = picture;
-  const low = Math.min(...curvatures);
-  const high = Math.max(...curvatures);
+  const low = minOf(curvatures);
+  const high = maxOf(curvatures);
   const isWide = low > 0 && high / low > 20;
   const ends = { from: isWide ? low / 1.5 : Math.min(0, low), to: isWide ? high * 1.5 : high * 1.1 };
   const x = (isWide ? logarithmic : linear)({ ...ends, low: box.x + 6, high: box.x + box.w - 6 }, 4);
-  const size = Math.max(...start.map(Math.abs), 1e-300);
+  const size = Math.max(maxOf(start.map(Math.abs)), 1e-300);
   const y = linear({ from: 0, to: size * 1.15, low: box.y + box.h, high: box.y }, 3);
   const bottom = box.y + box.h;
   return (
@@ -225,7 +226,7 @@ export function GraphPicture({ box, picture, em }: Common & { readonly picture: 
     const angle = (2 * Math.PI * node) / nodes - Math.PI / 2;
     return [cx + side * Math.cos(angle), cy + side * Math.sin(angle)];
   };
-  const heaviest = Math.max(...edges.map(([, , weight]) => Math.abs(weight)), 1e-300);
+  const heaviest = Math.max(maxOf(edges.map(([, , weight]) => Math.abs(weight))), 1e-300);
   return (
     <g>
       {edges.map(([from, to, weight]) => (

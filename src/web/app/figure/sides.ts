@@ -1,5 +1,6 @@
 /** Prepares both sides of a claim, the measured quantity and its bound, for plotting, and chooses the vertical axis. */
 
+import { maxOf, minOf } from '../../../common/arrays.js';
 import type { LiveAnswer } from '../../session/protocol.js';
 import type { Sweep } from '../../session/sweep.js';
 import { type AxisScale, finite, linear, logarithmic } from './scale.js';
@@ -95,20 +96,24 @@ export function verticalOf({ measured, bound, runs, at, is }: PlottedSides, isSh
   const near = bound.filter(finite);
   const values = [...required, ...near];
   if (is === '=' && values.every((value) => Math.abs(value) < ROUNDING)) return { isLog: false, from: -1, to: 1 };
-  const largest = Math.max(...values);
+  const largest = maxOf(values);
   const positive = values.filter((value) => value > (is === '=' ? RELATIVE_ROUNDING * largest : 0));
   const significant = measured.filter(
     (value, i): value is number => finite(value) && value > MIN_FRACTION_OF_BOUND * (bound[i] ?? 0),
   );
   const isClose = is === '<=' && significant.length > 0;
-  const low = Math.min(...(isClose ? [...significant, ...near].filter((value) => value > 0) : positive));
-  const high = Math.max(...required, Math.min(...near), 0);
-  const top = high > 0 ? high : Math.max(...values, 0) || -Math.min(...values) / 10 || 1;
+  const low = minOf(isClose ? [...significant, ...near].filter((value) => value > 0) : positive);
+  const high = Math.max(maxOf(required), minOf(near), 0);
+  const top = high > 0 ? high : Math.max(maxOf(values), 0) || -minOf(values) / 10 || 1;
   const isPositive = positive.length >= values.length - 1 && positive.length > 1;
   if (isPositive && top / low > (isShared ? MAX_SHARED_LINEAR_RATIO : MAX_LINEAR_RATIO))
     return { isLog: true, from: Math.max(low, top * 1e-14) / 1.5, to: top * 2.5 };
   // The bound may leave the figure, but the measured values may not.
-  const least = Math.min(0, ...required, ...near.filter((value) => value > 3 * Math.min(-top, ...required)));
+  const least = Math.min(
+    0,
+    minOf(required),
+    minOf(near.filter((value) => value > 3 * Math.min(-top, minOf(required)))),
+  );
   return { isLog: false, from: least * 1.1, to: Math.max(top * 1.18, -0.1 * least) };
 }
 
