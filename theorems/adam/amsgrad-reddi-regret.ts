@@ -28,10 +28,12 @@ export default theorem({
   provenance: { published: 'reddi2018, Theorem 4', versionRead: 'ICLR 2018' },
 
   proofIdea:
-    'Expand the squared distance to the comparator in the norm of the preconditioner. The maximum in the second ' +
-    'moment makes the effective step sizes nonincreasing, so the distance terms telescope. The momentum adds a term ' +
-    'that is bounded because the momentum parameter decays geometrically. By the Cauchy-Schwarz inequality, the sum ' +
-    'of the squared steps is at most a multiple of $Q\\sqrt{1 + \\log k}$.',
+    'Expand the squared distance to the comparator in the norm of the preconditioner. The second moment $v_t$ is a ' +
+    'running maximum, so the step sizes $\\alpha/\\sqrt{t v_t}$ are nonincreasing, and the distance terms telescope. ' +
+    'The momentum $m_t$ adds a sum with the weights $\\beta_1\\lambda^{t-1}\\sqrt{t}$, which stays bounded if ' +
+    '$\\lambda < 1$ and the gradients are bounded. By the Cauchy-Schwarz inequality, ' +
+    '$\\sum_{t,i} m_{t,i}^2/\\sqrt{t v_{t,i}}$ is at most a multiple of $Q\\sqrt{1 + \\log k}$, where ' +
+    '$Q = \\sum_i \\|g_{1:k,i}\\|_2$.',
 
   mutants: {
     [`${START} + ${MOMENTUM}`]: { counterexample: corner(20), reason: 'omits the term proportional to the step size' },

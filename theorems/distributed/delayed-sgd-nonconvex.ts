@@ -5,7 +5,7 @@ import { gaussian, noNoise, quadratic } from 'boundlab/scenarios';
 export default theorem({
   title: 'SGD with delayed gradients, non-convex',
   summary:
-    'With delay $\\tau$ and $\\eta \\le \\frac{1}{L(\\tau + 1)}$, the mean squared gradient is at most ' +
+    'With delay $\\tau$ and $\\eta \\le \\frac{1}{L(\\tau + 1)}$, the expected mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\eta L\\sigma^2(1 + \\eta L\\tau)$',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
@@ -24,9 +24,10 @@ export default theorem({
   proofIdea:
     'In the descent lemma, the delay adds the error ' +
     '$\\|\\nabla f(x_k) - \\nabla f(x_{k-\\tau})\\|^2 \\le L^2\\|x_k - x_{k-\\tau}\\|^2$. The noise terms of the ' +
-    'last $\\tau$ steps are independent, and contribute $\\tau\\eta^2\\sigma^2$ to this squared distance. Since ' +
-    '$(\\eta L\\tau)^2 \\le 1 - \\eta L$, the negative terms of the descent lemma absorb the contribution of the ' +
-    'exact gradients.',
+    'last $\\tau$ steps are martingale differences, and contribute at most $\\tau\\eta^2\\sigma^2$ to the ' +
+    'expectation of this squared distance. In the sum over the iterations, each step occurs at most $\\tau$ times. ' +
+    'Since $(\\eta L\\tau)^2 \\le 1 - \\eta L$, the negative terms of the descent lemma then absorb the contribution ' +
+    'of the exact gradients.',
 
   tightness: { ratio: 1, on: on(parabola(1, 0, 1, 1), exact()) },
   mutants: {

@@ -34,8 +34,8 @@ export default theorem({
     '< 1$, and stays away from 1 if $\\chi > 1$',
 
   setting:
-    'Let two inputs of a correlation that is not negative pass an infinitely wide random tanh network, in which ' +
-    'their lengths have settled.',
+    'Let two inputs with a nonnegative correlation pass through an infinitely wide random tanh network. Let the ' +
+    'variance of their preactivations be at its fixed point.',
   computation: correlationMap,
   symbols: {
     k: 'number of layers',
@@ -74,9 +74,11 @@ export default theorem({
 
   proofIdea:
     'By Mehler’s formula, the correlation map of a layer is a power series $\\phi$ with nonnegative coefficients, ' +
-    "$\\phi(1) = 1$, $\\phi'(1) = \\chi$ and $\\phi''(1) = \\kappa$. So $\\phi$ is the generating function of a " +
-    'branching process, and $d_k$ is a survival probability. Convexity gives $d^+ \\le \\chi d$, and the ' +
-    'second-moment inequality gives $1/d^+ \\le 1/(\\chi d) + \\kappa/\\chi^2$.',
+    "$\\phi(1) = 1$, $\\phi'(1) = \\chi$ and $\\phi''(1) = \\kappa$. By convexity, " +
+    '$d_{k+1} = 1 - \\phi(1 - d_k) \\le \\chi d_k$. For the lower bound, draw a number of items with the generating ' +
+    'function $\\phi$, keep each with probability $d_k$, and let $Z$ count the kept items. The second-moment ' +
+    'inequality $d_{k+1} = \\Pr(Z > 0) \\ge (\\mathbb{E} Z)^2/\\mathbb{E} Z^2$ gives ' +
+    '$1/d_{k+1} \\le 1/(\\chi d_k) + \\kappa/\\chi^2$.',
 
   notes:
     'In the ordered phase both bounds have the depth scale -1/log(chi) of the source; they hold at every ' +

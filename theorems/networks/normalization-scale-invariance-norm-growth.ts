@@ -63,8 +63,9 @@ export default theorem({
   source: ['vanlaarhoven2017', 'arora2019', 'salimans2016'],
 
   proofIdea:
-    'The loss is constant along each ray from the origin, so each gradient is orthogonal to the weights. By the ' +
-    'Pythagorean theorem, a step adds its squared length to their squared norm.',
+    'Differentiating $f_i(cx) = f_i(x)$ with respect to $c$ at $c = 1$ gives ' +
+    '$\\langle\\nabla f_i(x), x\\rangle = 0$. By the Pythagorean theorem, a step therefore adds its squared length ' +
+    'to $\\|x\\|^2$. Differentiating with respect to $x$ gives $\\nabla f(cx) = \\nabla f(x)/c$.',
 
   testRanges: { T: '1..20', eta: '[0.01*size^2/spread, 2*size^2/spread]', c: '[0.1, 10]' },
 

@@ -6,7 +6,8 @@ const valley = on(quadratic({ spectrum: [5, 0.05], start: [0, 1] }), { m: 2, c: 
 
 export default theorem({
   title: 'L-BFGS with backtracking on quadratics: a rate for any memory',
-  summary: 'On a quadratic, each Armijo step of L-BFGS removes a fraction of order $1/\\kappa$ of the gap',
+  summary:
+    'On a strongly convex quadratic, each Armijo step of L-BFGS multiplies the gap by at most $1 - \\Omega(1/\\kappa)$',
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: lbfgs({ eps: '0' }),
@@ -19,9 +20,10 @@ export default theorem({
 
   proofIdea:
     'For the Hessian $A$ and the inverse Hessian estimate $H$, an update maps $J = A^{1/2}HA^{1/2}$ to ' +
-    '$PJP + I - P$, where $P$ is an orthogonal projection. So the condition number of $J$ is at most $\\kappa$, for ' +
-    'any number of stored pairs. The Armijo condition and the Kantorovich inequality then bound the decrease of a ' +
-    'step.',
+    '$PJP + I - P$, where $P$ is an orthogonal projection. The initial matrix is $\\gamma I$ with ' +
+    '$1/L \\le \\gamma \\le 1/\\mu$, so the spectrum of $J$ starts in $[\\gamma\\mu, \\gamma L]$, which contains 1. ' +
+    'It therefore stays in this interval, for any number of stored pairs. The Armijo condition and the Kantorovich ' +
+    'inequality then bound the decrease of a step from below.',
 
   tightness: { ratio: 0.98, on: valley },
   mutants: { '(1 - 5*c/kappa)^k*Delta': { counterexample: valley, reason: 'claims 2.5 times the decrease' } },

@@ -36,6 +36,7 @@ export default theorem({
     u: 'random signs',
     B: 'curvature matrix, such as the Fisher matrix or its K-FAC approximation',
     Sigma: '$\\Sigma$ covariance of the gradient noise',
+    alpha: '$\\alpha$ step size',
     a: 'step size times the largest eigenvalue of the preconditioned Hessian',
     b: 'step size times the smallest eigenvalue of the preconditioned Hessian',
     level: 'noise floor',
@@ -73,8 +74,10 @@ export default theorem({
   source: 'martens2020, Theorem 5',
 
   proofIdea:
-    'In the eigenbasis of $B^{-1}H$, a step multiplies each coordinate by a factor between $1 - a$ and $1 - b$, and ' +
-    'adds noise of mean 0. So the second moment of each coordinate is a geometric series.',
+    'In the eigenbasis of $B^{-1}H$, the loss is a weighted sum of the squared coordinates. A step multiplies ' +
+    'coordinate $i$ by a factor $r_i \\in [1 - a, 1 - b]$, and adds independent noise of mean 0. So its second ' +
+    'moment is $r_i^{2k}$ times the initial value plus $1 - r_i^{2k}$ times the stationary value. Bound $r_i$ in ' +
+    'both terms, and sum over the coordinates.',
 
   testRanges: {
     d: '1..2',
@@ -86,8 +89,11 @@ export default theorem({
   },
 
   notes:
-    'The source allows any positive definite H and B, and any noise with this covariance. Here the noise is a ' +
-    'linear image of random signs, so that the expectations of short runs are exact.',
+    'The source allows any positive definite H and B, and any noise with this covariance. Here the noise is a linear ' +
+    'image of random signs. For the averaged iterate, consider a coordinate with the eigenvalue lambda of B^-1 H. ' +
+    'Each noise term enters the average with a weight of at most 1/((k + 1) lambda), and the initial value with a ' +
+    'weight of at most min(1, 1/((k + 1) alpha lambda)). By Jensen’s inequality, the contribution of the noise is ' +
+    'also at most the noise floor.',
 });
 
 function scalarQuadratic() {

@@ -5,9 +5,9 @@ import { neighbours, oneInfluentialExample } from './shared/smoothedRuns.js';
 export default theorem({
   title: 'Uniform stability of SGD on a Gaussian-smoothed loss (LPF-SGD)',
   summary:
-    'Gaussian smoothing of width $\\sigma$ makes a 1-Lipschitz loss $\\beta$-smooth with $\\beta = ' +
-    '1/\\sigma$, so SGD with step sizes $c/t$ is uniformly stable with $\\epsilon = O(T^{\\beta ' +
-    'c/(\\beta c + 1)}/n)$',
+    'Gaussian smoothing of width $\\sigma$ makes a 1-Lipschitz loss $\\beta$-smooth with $\\beta = 1/\\sigma$, so on ' +
+    'losses in $[0, 1]$, SGD with step sizes $c/t$ is uniformly stable with ' +
+    '$\\epsilon = O(T^{\\beta c/(\\beta c + 1)}/n)$',
 
   setting:
     'Let 1-Lipschitz losses in $[0, 1]$ be averaged over normal noise of standard deviation $\\sigma$ in each ' +
@@ -20,7 +20,7 @@ export default theorem({
     n: 'number of examples',
     c: 'constant of the step sizes c/t',
     beta: '$\\beta$ smoothness constant of the smoothed loss',
-    b: 'smallest smoothness constant that is valid for all such losses',
+    b: 'sharper smoothness constant, which is tight for 1-Lipschitz losses of unbounded range',
     curvature: '$K$ curvature of the smoothed loss at any point',
     change: "$|\\ell(w_T, z) - \\ell(w'_T, z)|$ change of the smoothed loss on an arbitrary example z",
   },
@@ -81,17 +81,19 @@ export default theorem({
 
   proofIdea:
     'The smoothed loss has a curvature of at most $\\beta = 1/\\sigma$. The two runs are equal until the replaced ' +
-    'example is drawn, which is unlikely in the first iterations. After that, the step sizes $c/t$ let their ' +
-    'distance grow only polynomially in $t$.',
+    'example is drawn, which happens in the first $t_0$ iterations with probability at most $t_0/n$. Otherwise, each ' +
+    'step $t > t_0$ multiplies their expected distance by at most $1 + \\beta c/t$ and adds at most $2c/(tn)$, so it ' +
+    'ends below $\\frac{2}{\\beta(n - 1)}(T/t_0)^{\\beta c}$. The losses are 1-Lipschitz and lie in $[0, 1]$, so add ' +
+    'these two bounds, and minimize over $t_0$.',
 
   testRanges: { T: '1..4', c: '[0.1, 4]', s: '[0.05, 2]' },
 
   notes:
-    'Wider smoothing gives a smaller power of T. Without smoothing, a loss with kinks has no such bound, ' +
-    'which is the comparison with SGD that the source makes. The tests use linear models with piecewise ' +
-    'linear losses in [0, 1]. For a G-Lipschitz, L-smooth loss the source has beta = min(G/sigma, L); here G = 1 and L ' +
-    'is infinite. The statements were compared with Appendix F in the supplement of a 2021 submission. The AISTATS ' +
-    'version was not seen.',
+    'Wider smoothing gives a smaller power of T. Without smoothing, a nonsmooth loss has no such bound, which is the ' +
+    'comparison with SGD that the source makes. The tests use linear models with piecewise linear losses in [0, 1]. ' +
+    'For a G-Lipschitz, L-smooth loss the source has beta = min(G/sigma, L); here G = 1 and L is infinite. The ' +
+    'statements were compared with Appendix F in the supplement of a 2021 submission. The AISTATS version was not ' +
+    'seen.',
   tier: 'core',
 });
 

@@ -14,7 +14,8 @@ export default theorem({
   where: ['mu > 0', '0 < eta <= (1 - beta)/(L + mu)', 'theta = (2 + L/mu)*beta*eta*(L + mu)/(1 - beta)^2'],
   when: 'theta < 1',
   symbols: {
-    theta: '$\\theta$ relative effect of the momentum',
+    theta:
+      '$\\theta$ feedback factor of the momentum in the bound on the distance of the runs, which is 0 without momentum',
   },
   claims: {
     distance: {
@@ -47,12 +48,13 @@ export default theorem({
   source: ['ramezani2024', 'attia2021'],
 
   proofIdea:
-    'Let $d$ be the difference of the two runs, $\\delta = \\max_k \\mathbb{E}\\|d_k\\|$ and ' +
-    '$\\gamma = \\eta/(1 - \\beta)$. The auxiliary sequence $u = d + \\frac{\\beta}{1 - \\beta}(d - d^-)$ takes ' +
-    'contractive steps of size $\\gamma$ without momentum, but with the gradient differences at $d$, and the ' +
-    'replaced example adds $2\\gamma G/n$ in expectation. The offset satisfies ' +
-    '$\\mathbb{E}\\|u - d\\| \\le \\frac{\\beta\\gamma}{1 - \\beta}((L + \\mu)\\delta + 2G/n)$. Together these ' +
-    'bounds give $\\delta \\le \\theta\\delta + 2G(1 + \\theta)/(\\mu n)$.',
+    'Let $d_k$ be the difference of the two runs, $e_k$ the difference of their stochastic gradients with weight ' +
+    'decay, $\\delta = \\max_k \\mathbb{E}\\|d_k\\|$ and $\\gamma = \\eta/(1 - \\beta)$. The sequence ' +
+    '$u_k = d_k + \\frac{\\beta}{1 - \\beta}(d_k - d_{k-1})$ satisfies $u_{k+1} = u_k - \\gamma e_k$, and ' +
+    '$\\mathbb{E}\\|u_k - d_k\\| \\le r = \\frac{\\beta\\gamma}{1 - \\beta}((L + \\mu)\\delta + 2G/n)$. Since ' +
+    '$\\gamma \\le 1/(L + \\mu)$, strong convexity gives ' +
+    '$\\mathbb{E}\\|u_{k+1}\\| \\le (1 - \\gamma\\mu)\\mathbb{E}\\|u_k\\| + \\gamma(L + \\mu)r + 2\\gamma G/n$. ' +
+    'Together these bounds give $\\delta \\le \\theta\\delta + 2G(1 + \\theta)/(\\mu n)$.',
 
   without: {
     'strong convexity': {
@@ -70,8 +72,8 @@ export default theorem({
   notes:
     'The losses are f_i(x) + mu/2 |x|^2 with convex G-Lipschitz f_i, so the uniform stability constant is G times ' +
     'the bound. The published bound, stability/sgd-momentum-projected, needs a momentum below 1/6. The bound here is ' +
-    'ours, and allows any momentum below 1. On general convex losses, Attia and Koren show that Nesterov momentum is ' +
-    'exponentially unstable.',
+    'ours, and allows any momentum below 1 if the step size is small enough. On general convex losses, Attia and ' +
+    'Koren show that Nesterov momentum is exponentially unstable.',
   tier: 'core',
 });
 
