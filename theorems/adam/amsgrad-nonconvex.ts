@@ -35,9 +35,10 @@ export default theorem({
   provenance: { derived: 'docs/explanation/derivations.md#amsgrad' },
 
   proofIdea:
-    'With the preconditioner $W = 1/(\\sqrt{v} + \\varepsilon)$, the auxiliary sequence $z = x - \\alpha bWm$ takes ' +
-    'preconditioned SGD steps. The preconditioner depends on the newest gradient, but it is nonincreasing, so the ' +
-    'resulting errors telescope. Apply the descent lemma to $z$, with ' +
+    'For the momentum $m$, the largest second moment $v$ so far and the preconditioner ' +
+    '$W = 1/(\\sqrt{v} + \\varepsilon)$, the auxiliary sequence $z = x - \\alpha bWm$ takes preconditioned SGD ' +
+    'steps, up to the changes of $W$. The preconditioner depends on the newest gradient, but it is nonincreasing, so ' +
+    'the resulting errors telescope. Apply the descent lemma to $z$, with ' +
     '$1/(G_\\infty + \\varepsilon) \\le W \\le 1/\\varepsilon$.',
 
   tightness: { ratio: 0.8, on: on(noiselessHuber(), { beta2: 0.5, beta1: 0, alpha: '0.06*G/L', eps: 'G', T: 3000 }) },

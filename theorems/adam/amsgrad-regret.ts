@@ -59,8 +59,9 @@ export default theorem({
   proofIdea:
     'Write $g_t = (m_t - \\beta_1 m_{t-1})/(1 - \\beta_1)$, so that summation by parts replaces the gradients in the ' +
     'regret by the momenta. Expand the squared distance to the comparator in the norm of the preconditioner. The ' +
-    'maximum in the second moment makes the effective step sizes nonincreasing, so the distance terms telescope. By ' +
-    'the Cauchy-Schwarz inequality, the sum of the squared steps is at most a multiple of $Q\\sqrt{1 + \\log k}$.',
+    'second moment $v_t$ is a running maximum, so the step sizes $\\alpha/\\sqrt{t v_t}$ are nonincreasing, and the ' +
+    'distance terms telescope. By the Cauchy-Schwarz inequality, $\\sum_{t,i} m_{t,i}^2/\\sqrt{t v_{t,i}}$ is at ' +
+    'most a multiple of $Q\\sqrt{1 + \\log k}$, where $Q = \\sum_i \\|g_{1:k,i}\\|_2$.',
 
   examples: on(corner(), { alpha: 'Dinf*sqrt(1 - beta2)', beta2: 0.75, T: 60 }),
   testRanges: {

@@ -6,7 +6,8 @@ export default theorem({
   title: 'Adam with a fixed epsilon, smooth non-convex: O(1/√T) rate',
   summary:
     'If $\\|g\\|_\\infty \\le G_\\infty$ almost surely, Adam with any $\\beta_2$, and with $1 - \\beta_1$ and ' +
-    '$\\eta$ of order $1/\\sqrt{T}$, has a mean squared gradient norm of $O(1/\\sqrt{T})$ in expectation',
+    '$\\eta \\le (1 - \\beta_1)\\varepsilon/L$ of order $1/\\sqrt{T}$, has a mean squared gradient norm of ' +
+    '$O(1/\\sqrt{T})$ in expectation',
 
   assumes: [
     'smooth(L)',
@@ -87,8 +88,8 @@ export default theorem({
     'step $s$ and the momentum error $e = m - \\nabla f(x)$, the descent lemma gives a decrease of ' +
     '$\\eta\\|\\nabla f\\|^2/(2(G_\\infty + \\varepsilon))$ plus a multiple of $\\|s\\|^2$, up to the error ' +
     '$\\eta\\|e\\|^2/(2\\varepsilon)$. In expectation $\\|e\\|^2$ contracts by $\\beta_1$, up to the noise and a ' +
-    'multiple of $L^2\\|s\\|^2$. For these step sizes, the terms in $\\|s\\|^2$ can be dropped from the sum over the ' +
-    'iterations.',
+    'multiple of $L^2\\|s\\|^2$. Since $\\eta \\le (1 - \\beta_1)\\varepsilon/L$, the terms in $\\|s\\|^2$ can be ' +
+    'dropped from the sum over the iterations.',
 
   without: {
     eta: {

@@ -47,9 +47,9 @@ export default theorem({
   source: 'mukkamala2017, Theorem 4.2',
 
   proofIdea:
-    'Strong convexity offsets the growth of the denominator $t v_t + \\delta$, as for SC-Adagrad. Each squared ' +
-    'gradient raises the denominator by at least $c g_t^2$. So the terms $g_t^2/(t v_t + \\delta)$ sum to at most ' +
-    '$1/c$ times a logarithm.',
+    'Since $\\alpha \\ge (2 - c)G_\\infty^2/\\mu$, strong convexity offsets the growth of $t v_t + \\delta$, where ' +
+    '$v_t$ is the second moment, as for SC-Adagrad. Round $t$ increases $t v_t$ by at least $c g_t^2$. So the terms ' +
+    '$g_t^2/(t v_t + \\delta)$ sum to at most $1/c$ times a logarithm.',
 
   notes:
     'Round t is iteration k + 1, and the damping is constant. The variable u is the smallest value of t v_t ' +

@@ -5,8 +5,8 @@ import { noNoise, pair, rademacher, shiftedQuadratics, tiltedLopsidedSquares } f
 export default theorem({
   title: 'Decentralized SGD (D-PSGD) under the PL inequality',
   summary:
-    'For $\\eta \\le \\frac{1 - \\rho}{2L}$, the expected gap falls like $(1 - \\eta\\mu)^k$ to $\\frac{\\eta' +
-    ' L\\sigma^2}{2\\mu n}$ plus network terms of order $\\eta^2$',
+    'For $\\eta \\le \\frac{1 - \\rho}{2L}$, the expected gap falls like $(1 - \\eta\\mu)^k$ to at most ' +
+    '$\\frac{\\eta L\\sigma^2}{2\\mu n}$ plus network terms of order $\\eta^2$',
 
   assumes: [
     'finite-sum(n)',

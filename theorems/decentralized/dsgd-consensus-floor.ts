@@ -13,8 +13,8 @@ const shaken = on(two(0, 0.25), rademacher({ B: 1 }), { T: 4 });
 export default theorem({
   title: 'Decentralized SGD: consensus error',
   summary:
-    'For small step sizes, heterogeneity causes a consensus error of order $\\frac{\\eta\\zeta}{1 - \\rho}$, and ' +
-    'noise only one of order $\\frac{\\eta\\sigma}{\\sqrt{1 - \\rho}}$',
+    'For small step sizes, heterogeneity causes a root mean square consensus error of ' +
+    '$O(\\frac{\\eta\\zeta}{1 - \\rho})$, and noise only one of $O(\\frac{\\eta\\sigma}{\\sqrt{1 - \\rho}})$',
 
   assumes: [
     'finite-sum(n)',
@@ -41,8 +41,8 @@ export default theorem({
   proofIdea:
     'A gradient step multiplies the consensus error by at most $1 + \\eta L$, and the heterogeneity adds at most ' +
     '$\\eta\\zeta$. A gossip round contracts the error by $\\rho$, so the heterogeneity terms form a geometric ' +
-    'series with the ratio $q$. The noise terms are independent, so their variances add, and form a geometric series ' +
-    'with the ratio $q^2$.',
+    'series with the ratio $q$. The noise terms are martingale differences, so their variances add, and form a ' +
+    'geometric series with the ratio $q^2$.',
   proof: {
     assuming: ['rho > 0'],
     state: ['x = mean_i x_i'],

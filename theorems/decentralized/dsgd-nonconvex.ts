@@ -38,8 +38,9 @@ export default theorem({
   provenance: { published: 'wang2021cooperative, Theorem 2', versionRead: 'JMLR 22' },
 
   proofIdea:
-    'The average iterate takes SGD steps whose bias is bounded by the consensus error. Gossip contracts that error, ' +
-    'and noise and heterogeneity increase it by $O(\\eta^2)$. Sum the descent lemma over the iterations.',
+    'The average iterate takes SGD steps whose bias is at most $L$ times the consensus error. Gossip contracts that ' +
+    'error, and noise and heterogeneity increase its square by $O(\\eta^2)$. Sum the descent lemma over the ' +
+    'iterations.',
 
   tightness: { ratio: 0.49, on: noiseless() },
   mutants: {

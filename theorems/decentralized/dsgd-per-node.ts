@@ -42,8 +42,8 @@ export default theorem({
   },
 
   proofIdea:
-    'With exact gradients, an iteration of the whole network is a contraction, whose fixed point is within ' +
-    '$O(\\eta)$ of the minimizer. The contraction also keeps the noisy run near the exact one.',
+    'With exact gradients and $\\eta \\le 1/L$, an iteration of the whole network is a contraction, whose fixed ' +
+    'point is within $O(\\eta)$ of the minimizer. The contraction also keeps the noisy run near the exact one.',
 
   mutants: {
     'sqrt(n)*((1 - eta*mu)^(2*k)*D + bias + noise)': {

@@ -26,8 +26,9 @@ const DESCENT = {
 export default theorem({
   title: 'Decentralized SGD with random mixing, as in MATCHA: non-convex, convex, PL',
   summary:
-    'If each round removes the fraction $p$ of the consensus error in expectation, the expected mean squared gradient ' +
-    'is at most $\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{n} + 4\\eta^2L^2(\\frac{\\sigma^2}{p} + \\frac{4\\zeta^2}{p^2})$',
+    'If each round removes the fraction $p$ of the squared consensus error in expectation, and ' +
+    '$\\eta \\le \\frac{p}{4L}$, the expected mean squared gradient is at most $\\frac{2\\Delta}{\\eta k} + ' +
+    '\\frac{\\eta L\\sigma^2}{n} + 4\\eta^2L^2(\\frac{\\sigma^2}{p} + \\frac{4\\zeta^2}{p^2})$',
 
   assumes: [
     'finite-sum(n)',
@@ -90,9 +91,9 @@ export default theorem({
   source: ['wang2019matcha, for the method', 'koloskova2020, Theorem 2, for the orders'],
 
   proofIdea:
-    'Each round preserves the average iterate, and contracts the expected squared consensus error by $1 - p$. That ' +
-    'error therefore stays below $4\\eta^2(\\sigma^2/p + 4\\zeta^2/p^2)$. The average iterate takes mini-batch SGD ' +
-    'steps whose bias is at most $L$ times the consensus error. Apply the descent lemma.',
+    'Each round preserves the average iterate, and contracts the expected squared consensus error by $1 - p$. Since ' +
+    '$\\eta \\le p/(4L)$, that error stays below $4\\eta^2(\\sigma^2/p + 4\\zeta^2/p^2)$. The average iterate takes ' +
+    'mini-batch SGD steps whose bias is at most $L$ times the consensus error. Apply the descent lemma.',
 
   examples: noiseless(),
   testRanges: { T: '1..6' },

@@ -7,8 +7,8 @@ import { anyOf } from './shared/orders.js';
 export default theorem({
   title: 'Asynchronous SGD with arbitrary delays, convex',
   summary:
-    'On convex $G$-Lipschitz losses, $M$ asynchronous workers with $\\eta = \\frac{D}{G\\sqrt{MT}}$ reach a gap ' +
-    'of $O(GD\\sqrt{M/T})$, whatever the delays are',
+    'On convex $G$-Lipschitz losses, $M$ asynchronous workers with $\\eta = \\frac{D}{G\\sqrt{MT}}$ reach an ' +
+    'expected mean gap of $O(GD\\sqrt{M/T})$, whatever the delays are',
 
   assumes: ['convex', 'lipschitz(G)', 'minimizer', 'unbiased', 'bounded-second-moment(G)'],
   method: orderedAsynchronousSgd({ m: anyOf('M') }),
@@ -31,8 +31,8 @@ export default theorem({
   proofIdea:
     'Define a virtual iterate $y$ to which every gradient is applied as soon as its computation starts, so that $y$ ' +
     'takes plain SGD steps. The iterate $x$ lacks at most one gradient of each other worker, whatever its delay. ' +
-    'Hence $\\mathbb{E}\\|y - x\\| \\le (M - 1)\\eta G$. Insert this into the usual recursion for $\\|y - x^*\\|^2$, ' +
-    'and sum over the iterations.',
+    'Hence $\\mathbb{E}\\|y - x\\| \\le (M - 1)\\eta G$. Insert this into the expansion of $\\|y^+ - x^*\\|^2$, and ' +
+    'sum over the iterations.',
 
   tightness: { ratio: 0.9, on: absoluteValue(1, 0.1, 10) },
   mutants: {

@@ -36,8 +36,9 @@ export default theorem({
 
   proofIdea:
     'By smoothness, a delayed gradient differs from the current gradient by at most $L\\|x_k - x_{k-j}\\|$ for some ' +
-    '$j \\le \\tau$. The noise in these $j$ steps contributes the term in $\\eta^2\\tau$. Under the step size ' +
-    'condition, the negative terms of the descent lemma absorb the contribution of the exact gradients.',
+    '$j \\le \\tau$. The noise in these $j$ steps contributes the term in $\\eta^2\\tau$. In the sum over the ' +
+    'iterations, and under the step size condition, the negative terms of the descent lemma absorb the contribution ' +
+    'of the exact gradients.',
 
   without: {
     eta: {

@@ -13,8 +13,8 @@ const optimalStepSize = (tau: number) =>
 export default theorem({
   title: 'Delayed gradient descent: exact stability threshold',
   summary:
-    'On a quadratic of curvature $h$, gradient descent with delay $\\tau$ converges exactly if $0 < \\eta h < ' +
-    '2\\sin\\frac{\\pi}{4\\tau + 2}$',
+    'On a quadratic of curvature $h$, gradient descent with delay $\\tau$ converges if and only if ' +
+    '$0 < \\eta h < 2\\sin\\frac{\\pi}{4\\tau + 2}$',
 
   assumes: ['isotropic(h)'],
   method: delayedGradientDescent,

@@ -21,11 +21,11 @@ export default theorem({
   },
 
   proofIdea:
-    'In the descent lemma, the delay $\\tau = M - 1$ adds the error $L^2\\|x_k - x_{k-\\tau}\\|^2$. The noise of the ' +
-    'last $\\tau$ steps is independent of their gradients, and contributes $\\tau\\eta^2\\sigma^2$ to this squared ' +
-    'distance. Apply the PL inequality, and sum with the weights $(1 - \\eta\\mu)^{-k}$. These weights vary by at ' +
-    'most a factor 2 over $\\tau$ steps, so the negative terms of the descent lemma absorb the contribution of the ' +
-    'delayed gradients.',
+    'In the descent lemma, the delay $\\tau = M - 1$ adds the error $L^2\\|x_k - x_{k-\\tau}\\|^2$. The noise terms ' +
+    'of the last $\\tau$ steps are martingale differences that are uncorrelated with the delayed gradients of these ' +
+    'steps, and contribute at most $\\tau\\eta^2\\sigma^2$ to the expectation of this squared distance. Apply the PL ' +
+    'inequality, and sum with the weights $(1 - \\eta\\mu)^{-k}$. These weights vary by at most a factor 2 over ' +
+    '$\\tau$ steps, so the negative terms of the descent lemma absorb the contribution of the delayed gradients.',
 
   tightness: { ratio: 1, on: noisy(1, 1) },
   mutants: {

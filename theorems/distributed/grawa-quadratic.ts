@@ -50,11 +50,11 @@ export default theorem({
   source: 'dimlioglu2024, for the method',
 
   proofIdea:
-    'On a quadratic the gradient is affine, so the gradient at the center is the weighted mean of the gradients of ' +
-    'the workers. By the triangle inequality, its norm is at most the harmonic mean of their norms, and hence at ' +
-    'most their root mean square. Without noise, a step gives ' +
+    'The center $x$ is the mean of the iterates $x_i$ with weights proportional to $1/\\|\\nabla f(x_i)\\|$, and on ' +
+    'a quadratic $\\nabla f(x)$ is the same mean of the $\\nabla f(x_i)$. By the triangle inequality, its norm is at ' +
+    'most the harmonic mean of their norms, and hence at most their root mean square. Without noise, a step gives ' +
     '$\\|\\nabla f(x_i^+)\\| \\le (1 - \\alpha - \\eta\\mu)\\|\\nabla f(x_i)\\| + \\alpha\\|\\nabla f(x)\\|$. So the ' +
-    'mean squared gradient contracts by $(1 - \\eta\\mu)^2$, and the noise adds $\\eta^2L^2\\sigma^2$.',
+    'mean squared gradient contracts by $(1 - \\eta\\mu)^2$, and the noise adds at most $\\eta^2L^2\\sigma^2$.',
 
   testRanges: { T: '1..3', p: '1..3', alpha: '[0, 0.9]', eta: '[0.01*(1 - alpha)/L, 0.99*(1 - alpha)/L]' },
 

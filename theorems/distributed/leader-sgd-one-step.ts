@@ -13,7 +13,7 @@ export default theorem({
   where: ['b ∈ ℝ', '0 < eta <= 1/(2*L)', '0 <= lambda <= mu/(2*L*eta)', 'q = 1 - eta*(mu + lambda)'],
   symbols: {
     b: 'position of the leader, in gradient steps from the initial point',
-    lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]',
+    lambda: '$\\lambda$ strength of the coupling to the leader [F/X^2]',
     q: 'contraction factor of the gap',
   },
   claims: {
@@ -54,9 +54,10 @@ export default theorem({
 
   proofIdea:
     'Insert the step into the descent lemma. Strong convexity gives ' +
-    '$\\langle\\nabla f(x), z - x\\rangle \\le f(z) - f(x) - \\mu\\|z - x\\|^2/2$, whose last term absorbs the ' +
-    'quadratic term of the pull. So a step multiplies the gap by $q$, and adds $\\eta\\lambda$ times the gap of the ' +
-    'leader and $\\eta^2L\\sigma^2/2$. Sum the geometric series.',
+    '$\\langle\\nabla f(x), z - x\\rangle \\le f(z) - f(x) - \\mu\\|z - x\\|^2/2$, whose last term absorbs the term ' +
+    'in $\\lambda^2\\|z - x\\|^2$, because $\\eta\\lambda \\le \\mu/(2L)$. So in expectation a step multiplies the ' +
+    'gap by at most $q$, and adds $\\eta\\lambda$ times the gap of the leader and $\\eta^2L\\sigma^2/2$. Sum the ' +
+    'geometric series.',
 
   without: {
     lambda: {

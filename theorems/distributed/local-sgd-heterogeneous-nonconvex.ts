@@ -5,8 +5,8 @@ import { withinRound } from './shared/rounds.js';
 export default theorem({
   title: 'Local SGD (FedAvg), heterogeneous non-convex',
   summary:
-    'With $H$ local steps and $\\eta L(H - 1) \\le 1/2$, the mean squared gradient is at most ' +
-    '$\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{n} + 8\\eta^2L^2(H - 1)(\\sigma^2 + (H - 1)\\zeta^2)$',
+    'With $H$ local steps, $\\eta \\le 1/L$ and $\\eta L(H - 1) \\le 1/2$, the expected mean squared gradient is at ' +
+    'most $\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{n} + 8\\eta^2L^2(H - 1)(\\sigma^2 + (H - 1)\\zeta^2)$',
 
   assumes: [
     'finite-sum(n)',

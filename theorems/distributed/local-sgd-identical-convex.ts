@@ -101,7 +101,7 @@ export default theorem({
 
   proofIdea:
     'The average iterate takes SGD steps with the variance $\\sigma^2/M$, up to an error of $L$ times the mean ' +
-    'squared distance of the workers from it. For these step sizes, a gradient step on a smooth convex loss is ' +
+    'squared distance of the workers from it. Since $\\eta \\le 2/L$, a gradient step on a smooth convex loss is ' +
     'nonexpansive. So only the noise since the last synchronization separates the workers.',
 
   without: {

@@ -13,7 +13,7 @@ const DESCENT = { 'descent(x, x+)': '1', 'smooth(query(k, 1), x)': 'eta/2' };
 export default theorem({
   title: 'Local SGD, identical data, non-convex',
   summary:
-    'With $M$ workers, $H$ local steps and $\\eta \\le \\frac{1}{LH}$, the mean squared gradient is at most ' +
+    'With $M$ workers, $H$ local steps and $\\eta \\le \\frac{1}{LH}$, the expected mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{M} + \\eta^2L^2\\sigma^2(H - 1)$',
 
   assumes: ['smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
@@ -110,7 +110,8 @@ export default theorem({
   proofIdea:
     'Apply the descent lemma to the average iterate. By smoothness, the squared error of its gradient is at most ' +
     '$L^2 V$, where $V$ is the mean squared distance of the workers from it. Bound $V$ by the noise and the ' +
-    'gradients of the current round. For $\\eta L H \\le 1$, these gradients cancel in the sum over a round.',
+    'gradients of the current round. For $\\eta L H \\le 1$, the negative terms of the descent lemma absorb these ' +
+    'gradients in the sum over a round.',
 
   testRanges: { T: '1..4', H: '1..8', M: '1..3' },
 

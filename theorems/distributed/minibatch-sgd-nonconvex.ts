@@ -5,8 +5,8 @@ import { absoluteValues, constantBias, gaussian, noNoise, quadratic } from 'boun
 export default theorem({
   title: 'Data-parallel SGD, smooth non-convex',
   summary:
-    'With $M$ workers, $b$ samples each and $\\eta < 2/L$, the mean squared gradient is at most $\\frac{1}{2 - ' +
-    '\\eta L}(\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{Mb})$',
+    'With $M$ workers, $b$ samples each and $\\eta < 2/L$, the expected mean squared gradient is at most ' +
+    '$\\frac{1}{2 - \\eta L}(\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{Mb})$',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],
   method: minibatchSgd,

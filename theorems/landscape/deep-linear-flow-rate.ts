@@ -69,12 +69,12 @@ const network = computation({
 export default theorem({
   title: 'Deep linear networks: linear convergence of gradient flow',
   summary:
-    'From balanced layers with a deficiency margin $c > 0$, the loss of an $N$-layer linear network decreases ' +
-    'like $\\exp(-2Nc^{2 - 2/N}t)$',
+    'From balanced layers with a deficiency margin $c > 0$, the loss of an $N$-layer linear network decreases at ' +
+    'least as fast as $\\exp(-2Nc^{2 - 2/N}t)$',
 
   setting:
     'Let gradient flow train $N$ square linear layers from a balanced start, on half the squared distance of their ' +
-    'product from a target. Let $c$ be the least singular value of the target, less that initial distance.',
+    'product from a target. Let $c$ be the smallest singular value of the target, minus that initial distance.',
   computation: network,
   symbols: {
     t: 'time',

@@ -3,7 +3,7 @@ import { on, theorem } from 'boundlab';
 export default theorem({
   title: 'Linear residual networks have no bad critical points near the identity',
   summary:
-    'If all $N$ branches have a spectral norm of at most $\\tau < 1$, the gradient in each layer is at least ' +
+    'If all $N$ branches have a spectral norm of at most $\\tau < 1$, the gradient norm in each layer is at least ' +
     '$2(1 - \\tau)^{N - 1}\\lambda_{\\min}(\\Sigma)$ times the error of the end-to-end matrix',
 
   setting:

@@ -4,8 +4,8 @@ import { rows } from 'boundlab/math';
 export default theorem({
   title: 'Spurious local minima of ReLU networks',
   summary:
-    'If no affine function fits the data, the squared loss of a one-hidden-layer ReLU network with at least ' +
-    'two units has a local minimum that is not global',
+    'If the inputs have distinct first coordinates and no affine function fits the data, the squared loss of a ' +
+    'one-hidden-layer ReLU network with at least two units has a local minimum that is not global',
 
   setting:
     'Let a ReLU network with one hidden layer represent the best affine fit of $n$ examples, with the residuals ' +
@@ -87,9 +87,9 @@ export default theorem({
   proofIdea:
     'Near the affine fit all units stay active, so the network is affine on the data, and its loss is at least that ' +
     'of the least-squares fit. The slope of $\\phi(t) = \\sum_i e_i\\max(x_i - t, 0)$ jumps by $e_i$ at $x_i$, so ' +
-    '$|\\phi(t)| \\ge \\delta\\|e\\|_\\infty/4$ at some input $t$. Subtracting its chord from the ReLU with the kink ' +
-    'at $t$ gives a tent function of height at most $(s_n - s_1)/4$. Adding the best multiple of this tent function ' +
-    'decreases the loss by $\\phi(t)^2$ divided by its squared norm.',
+    '$|\\phi(t)| \\ge \\delta\\|e\\|_\\infty/4$ at some input $t$. Subtracting its chord from the ReLU with the ' +
+    'breakpoint at $t$ gives a tent function of height at most $(s_n - s_1)/4$. Adding the best multiple of this ' +
+    'tent function decreases the loss by $\\phi(t)^2$ divided by its squared norm.',
 
   testRanges: {
     m: '2..4',

@@ -4,8 +4,9 @@ import { tabulate } from 'boundlab/math';
 export default theorem({
   title: 'Exponential convergence time of deep scalar linear networks',
   summary:
-    'From weights of size at most $M < 1$, gradient descent on $(\\prod_i x_i - y)^2/2$ with $d \\ge 3$ layers ' +
-    'needs at least $\\frac{M^{2 - d} - 1}{\\eta y(d - 2)}$ iterations until a weight reaches 1',
+    'From weights of size at most $M < 1$, gradient descent on $(\\prod_i x_i - y)^2/2$ with $d \\ge 3$ layers, ' +
+    '$y > 0$ and $\\eta \\le 1$ needs at least $\\frac{M^{2 - d} - 1}{\\eta y(d - 2)}$ iterations until a weight ' +
+    'reaches 1',
 
   method: 'x+ = x - eta*∇f(x)',
   parameters: { d: '3..inf', x0: '[-1, 1]' },

@@ -50,8 +50,9 @@ export default theorem({
 
   proofIdea:
     'Stochastic rounding does not change the expected step. From a grid point it adds a variance of at most $q$ ' +
-    'times the length of the step in each coordinate, and so at most $q\\eta\\sqrt{d}\\,G$ in total. The usual ' +
-    'proof for SGD divides this term by $2\\eta$, so the step size cancels.',
+    'times the length of the step in each coordinate, and so at most $q\\eta\\sqrt{d}\\,G$ in total. This variance ' +
+    'enters the recursion for $\\mathbb{E}\\|x - x^*\\|^2$, in which the gap has the factor $2\\eta$, so the step ' +
+    'size cancels.',
 
   tightness: { ratio: 0.98, on: offGrid() },
   mutants: {

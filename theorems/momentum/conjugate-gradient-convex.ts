@@ -19,8 +19,9 @@ export default theorem({
 
   proofIdea:
     'The method minimizes $f$ over the Krylov subspace, so the gap is at most ' +
-    '$\\frac{D^2}{2}\\max_{0 \\le h \\le L} hP(h)^2$ for every polynomial $P$ of degree $k$ with $P(0) = 1$. Choose ' +
-    '$P$ such that $\\sqrt{h}\\,P(h)$ is a multiple of the Chebyshev polynomial of degree $2k + 1$ in $\\sqrt{h/L}$.',
+    '$\\frac{D^2}{2}\\max_{0 \\le h \\le L} hP(h)^2$ for every polynomial $P$ of degree at most $k$ with $P(0) = 1$. ' +
+    'Choose $P$ such that $\\sqrt{h}\\,P(h)$ is a multiple of the Chebyshev polynomial of degree $2k + 1$ in ' +
+    '$\\sqrt{h/L}$.',
 
   tightness: { ratio: 1, on: [extremal(1), extremal(3)] },
   mutants: { 'L*D^2/(2*(2*k + 2)^2)': 'has 2k + 2 in place of 2k + 1' },

@@ -30,9 +30,10 @@ export default theorem({
   provenance: { published: 'yang2016' },
 
   proofIdea:
-    'The auxiliary sequence $z = x + \\frac{\\beta}{1 - \\beta}(x - y)$ takes plain SGD steps of size ' +
-    '$\\alpha/(1 - \\beta)$, with the gradients at $x$. Expand $\\|z - x^*\\|^2$. By convexity, the offset $z - x$ ' +
-    'contributes differences $f(x_k) - f(x_{k-1})$, which telescope, and a term of order $s\\alpha G^2$.',
+    'With $y_k = x_{k-1} - s\\alpha g_{k-1}$, the auxiliary sequence $z = x + \\frac{\\beta}{1 - \\beta}(x - y)$ ' +
+    'takes plain SGD steps of size $\\alpha/(1 - \\beta)$, with the gradients at $x$. Expand $\\|z - x^*\\|^2$. By ' +
+    'convexity, the offset $z - x$ contributes differences $f(x_k) - f(x_{k-1})$, which telescope, and a term of ' +
+    'order $s\\alpha G^2$.',
   proof: {
     from: 1,
     history: 1,

@@ -29,9 +29,9 @@ export default theorem({
   provenance: { published: 'yan2018' },
 
   proofIdea:
-    'The auxiliary point $x + \\frac{\\beta}{1 - \\beta}(x - y)$ takes plain SGD steps, so apply the descent lemma ' +
-    'there. Its distance from the iterate is a geometric sum of bounded gradients and noise. By smoothness, this ' +
-    'bounds the difference of the gradients at the two points.',
+    'With $y_k = x_{k-1} - s\\alpha g_{k-1}$, the auxiliary point $x + \\frac{\\beta}{1 - \\beta}(x - y)$ takes ' +
+    'plain SGD steps, so apply the descent lemma there. Its distance from the iterate is a geometric sum of bounded ' +
+    'gradients and noise. By smoothness, this bounds the difference of the gradients at the two points.',
   proof: {
     invariant:
       '2*(1 - beta)/alpha*(f(x + beta/(1 - beta)*(x - y)) - f*) + L*beta^2/(alpha*(1 - beta)^2)*|x - y|^2 + sum_{j<k} |∇f(x_j)|^2 <= 2*(1 - beta)*Delta/alpha + k*noise',

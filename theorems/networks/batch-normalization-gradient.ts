@@ -51,7 +51,7 @@ export default theorem({
 
   proofIdea:
     'The outputs do not change if the inputs are shifted or scaled. So the gradient is $g$ without its components ' +
-    'along these two orthogonal directions, divided by the standard deviation.',
+    'along the orthogonal vectors $1$ and $z$, divided by the standard deviation.',
 
   examples: on({ g: [1, 2, -1], x: [0, 1, 3] }),
   testRanges: { m: '2..6', x: '[-3, 3]^m', g: '[-3, 3]^m' },

@@ -4,8 +4,8 @@ import { rows, tabulate } from 'boundlab/math';
 export default theorem({
   title: 'He (Kaiming) initialization: backward pass',
   summary:
-    'With independent symmetric weights of variance $\\sigma^2/\\text{fan-in}$, each ReLU layer multiplies the ' +
-    'mean squared gradient by $\\sigma^2/2$, for any widths',
+    'With independent symmetric weights of variance $\\sigma^2/\\text{fan-in}$, each ReLU layer multiplies the mean ' +
+    'squared gradient by $\\sigma^2/2$ in expectation, for any widths',
 
   setting:
     'Let a gradient pass backwards through $N$ ReLU layers without biases. Let their weights have independent fair ' +
@@ -42,7 +42,7 @@ export default theorem({
     c: 'factor that scales the weights into a unit to the norm sigma',
     h: 'activations',
     z: 'preactivations',
-    D: 'derivatives of the ReLU, with sqrt(1/2) at a kink',
+    D: 'derivatives of the ReLU, with the value sqrt(1/2) at 0',
     J: 'Jacobian of the activations with respect to x',
   },
   claim: 'E[|J_N|_F^2/n_{N+1}] = (sigma^2/2)^N',
@@ -54,8 +54,8 @@ export default theorem({
   },
 
   proofIdea:
-    'The backward pass uses the same weights, whose independent signs make the cross terms vanish. Each unit is ' +
-    'active with probability 1/2.',
+    'The backward pass uses the same weights, whose independent signs make the cross terms vanish. Each ' +
+    'preactivation is symmetric around 0, so the squared derivative of its ReLU has the mean 1/2.',
 
   mutants: {
     'sigma^(2*N)': 'omits the factor 1/2 of each ReLU layer',

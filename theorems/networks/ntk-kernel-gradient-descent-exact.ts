@@ -6,8 +6,8 @@ const at = on({ lambda: [1, 0.1], S: rows('0 1; 0 0'), y: [1, 0.5], eta: 0.5, k:
 export default theorem({
   title: 'Spectral bias of kernel gradient descent',
   summary:
-    'With a fixed kernel, the residual along the eigenvector with eigenvalue $\\lambda_i$ decreases like $(1 - ' +
-    '\\eta\\lambda_i)^k$',
+    'With a fixed kernel, the residual along the eigenvector with eigenvalue $\\lambda_i$ is ' +
+    '$(1 - \\eta\\lambda_i)^k$ times its initial value',
 
   setting:
     'Let gradient descent train a network that is linear in its weights, on half the squared errors of its ' +

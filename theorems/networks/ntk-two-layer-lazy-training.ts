@@ -84,10 +84,11 @@ export default theorem({
   source: 'du2019, Theorem 4.1',
 
   proofIdea:
-    'A step multiplies the residual by $I - \\eta K$, where $\\|K - H\\| \\le 2n\\rho$ as long as no unit has moved ' +
-    'by more than $\\rho$. For $\\rho = \\lambda/(4n)$, the residual therefore contracts by $1 - \\eta\\lambda/2$. A ' +
-    'unit moves by at most $\\eta\\sqrt{n/m}\\,\\|e_k\\|$ in a step. At this width the resulting geometric series ' +
-    'stays below $\\rho$, which completes the induction.',
+    'A step multiplies the residual by $I - \\eta K$, where $K$ is the mean Jacobian along the step times the ' +
+    'transposed current Jacobian, and $\\|K - H\\| \\le 2n\\rho$ as long as no unit has moved by more than $\\rho$. ' +
+    'For $\\rho = \\lambda/(4n)$, the residual therefore contracts by $1 - \\eta\\lambda/2$. A unit moves by at most ' +
+    '$\\eta\\sqrt{n/m}\\,\\|e_k\\|$ in a step. At this width the resulting geometric series stays below $\\rho$, ' +
+    'which completes the induction.',
 
   examples: twoExamples(),
   testRanges: {

@@ -4,7 +4,7 @@ export default theorem({
   title: 'Spectral normalization makes a network 1-Lipschitz',
   summary: 'If every layer is divided by its spectral norm, a ReLU network of any depth is 1-Lipschitz',
 
-  setting: 'Let two inputs pass $N$ ReLU layers, each of which is divided by its spectral norm.',
+  setting: 'Let two inputs pass through $N$ ReLU layers, each of which is divided by its spectral norm.',
   where: [
     'N, d ∈ ℕ',
     'x, y ∈ ℝ^d',

@@ -37,10 +37,10 @@ export default theorem({
   source: 'rodomanov2021new',
 
   proofIdea:
-    'The Hessian estimate $B$ stays between the Hessian and $\\kappa$ times the Hessian, so the unit step satisfies ' +
-    'the Wolfe conditions. If an update divides $\\det B$ by $1 + u_j$, that iteration multiplies ' +
-    '$\\langle\\nabla f, B^{-1}\\nabla f\\rangle$ by at most $2u_j$. Since $\\prod_j (1 + u_j) \\le \\kappa^d$, ' +
-    'Jensen’s inequality gives $\\prod_{j<k} u_j \\le (\\kappa^{d/k} - 1)^k$.',
+    'The Hessian estimate $B$ starts at $LI$ and stays between the Hessian and $\\kappa$ times the Hessian, so the ' +
+    'unit step satisfies the Wolfe conditions. If an update divides $\\det B$ by $1 + u_j$, that iteration ' +
+    'multiplies $\\langle\\nabla f, B^{-1}\\nabla f\\rangle$ by at most $2u_j$. Since ' +
+    '$\\prod_j (1 + u_j) \\le \\kappa^d$, Jensen’s inequality gives $\\prod_{j<k} u_j \\le (\\kappa^{d/k} - 1)^k$.',
 
   without: {
     updates: {

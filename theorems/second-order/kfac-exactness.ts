@@ -4,8 +4,9 @@ import { rows, tabulate } from 'boundlab/math';
 export default theorem({
   title: 'K-FAC on deep linear networks: local quadratic convergence',
   summary:
-    'For $N$ invertible linear layers, a K-FAC step of size $h/N$ reduces the error $R$ of their product to ' +
-    'at most $|1 - h|\\|R\\| + h^2\\|R\\|^2/\\sigma_{\\min}$',
+    'For $N$ invertible linear layers, a K-FAC step of size $h/N$ reduces the error $R$ of their product to at most ' +
+    '$|1 - h|\\|R\\| + h^2\\|R\\|^2/\\sigma_{\\min}$, if $h\\|R\\|$ is at most the smallest singular value ' +
+    '$\\sigma_{\\min}$ of the product',
 
   setting:
     'Let $N$ invertible square linear layers take one step of undamped K-FAC of the size $h/N$, on least squares ' +

@@ -3,8 +3,8 @@ import { on, theorem } from 'boundlab';
 export default theorem({
   title: 'L-BFGS equals conjugate gradients on quadratics',
   summary:
-    'With exact line search on a strongly convex quadratic, L-BFGS with any memory has the iterates of ' +
-    'conjugate gradients, and terminates in $n$ steps',
+    'With exact line search on a strongly convex quadratic, L-BFGS with any memory has the iterates of conjugate ' +
+    'gradients, and terminates in at most $n$ steps',
 
   setting:
     'Let L-BFGS run with exact line searches on a strongly convex quadratic, and let conjugate gradients run from ' +

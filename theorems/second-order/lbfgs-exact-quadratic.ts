@@ -5,8 +5,9 @@ import { quadratic } from 'boundlab/scenarios';
 export default theorem({
   title: 'L-BFGS with exact line search on quadratics: accelerated rate',
   summary:
-    'With any memory $m \\ge 1$, the error in the energy norm after $k$ iterations is at most ' +
-    '$2\\left(\\frac{\\sqrt{\\kappa} - 1}{\\sqrt{\\kappa} + 1}\\right)^k$ times the initial error',
+    'On a strongly convex quadratic, with exact line search and any memory $m \\ge 1$, the error in the energy norm ' +
+    'after $k$ iterations is at most $2\\left(\\frac{\\sqrt{\\kappa} - 1}{\\sqrt{\\kappa} + 1}\\right)^k$ times the ' +
+    'initial error',
 
   assumes: ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'],
   method: exactLbfgs,

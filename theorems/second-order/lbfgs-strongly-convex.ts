@@ -23,9 +23,11 @@ export default theorem({
   provenance: { derived: 'docs/explanation/derivations.md#l-bfgs' },
 
   proofIdea:
-    'The inverse Hessian estimate results from at most $m$ updates, so its condition number is at most $K$. By the ' +
-    'descent lemma, an Armijo step then decreases $f$ by at least $c(1 - c)\\|\\nabla f\\|^2/(KL)$. Strong convexity ' +
-    'implies the PL inequality $\\|\\nabla f\\|^2 \\ge 2\\mu(f - f^*)$, which gives the linear rate.',
+    'Each step $s$ and its gradient difference $y$ satisfy $\\langle s, y\\rangle \\ge \\mu\\|s\\|^2$ and ' +
+    '$\\|y\\|^2 \\le L\\langle s, y\\rangle$. The inverse Hessian estimate results from at most $m$ updates of ' +
+    '$\\gamma I$ with $1/L \\le \\gamma \\le 1/\\mu$, so its condition number is at most $K$. By the descent lemma, ' +
+    'an Armijo step then decreases $f$ by at least $c(1 - c)\\|\\nabla f\\|^2/(KL)$. Strong convexity implies the PL ' +
+    'inequality $\\|\\nabla f\\|^2 \\ge 2\\mu(f - f^*)$, which gives the linear rate.',
 
   mutants: {
     '(1 - 1/sqrt(kappa))^k*Delta': {

@@ -17,7 +17,7 @@ export default theorem({
   provenance: { published: 'shamir2013, Theorem 2', versionRead: 'ICML 2013' },
 
   proofIdea:
-    'Apply the standard bound of projected SGD with an earlier iterate as the comparator, in place of the minimizer. ' +
+    'Apply the regret bound of projected SGD with an earlier iterate as the comparator, in place of the minimizer. ' +
     'For the mean $S_j$ of the last $j$ expected losses, it gives $S_j \\le S_{j+1} + O(1/(j\\sqrt{k}))$. The sum ' +
     'over $j$ is harmonic, which gives the logarithm.',
 

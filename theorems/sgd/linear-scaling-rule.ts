@@ -4,8 +4,8 @@ import { isotropicQuadratic } from 'boundlab/scenarios';
 export default theorem({
   title: 'Linear scaling rule',
   summary:
-    'On a quadratic with curvature $h$, SGD with batch size $B$ has the stationary variance $\\frac{\\eta}{B h (2 ' +
-    '- \\eta h)}$, which for small $\\eta h$ depends only on $\\eta/B$',
+    'On a quadratic with curvature $h$ and gradient noise of variance 1, SGD with batch size $B$ has the stationary ' +
+    'variance $\\frac{\\eta}{B h (2 - \\eta h)}$, which for small $\\eta h$ depends only on $\\eta/B$',
 
   assumes: ['isotropic(h)'],
   method: ['i = 1..B', 'j = 1..M', 'x+ = x - eta*mean_i g_i(x)', 'y+ = y - c*eta*mean_j g_j(y)', 'y0 = x0'],

@@ -6,8 +6,8 @@ export default theorem({
   title: 'SGD, smooth convex: O(1/T + σ/√T) rate of the average',
   summary:
     'With variance at most $\\sigma^2$ and $\\eta \\le 1/L$, SGD has a mean expected gap of at most ' +
-    '$\\frac{D^2}{2\\eta k} + \\frac{\\eta\\sigma^2}{2}$, which is $\\frac{L D^2}{2T} + ' +
-    '\\frac{D\\sigma}{\\sqrt{T}}$ at the best step size',
+    '$\\frac{D^2}{2\\eta k} + \\frac{\\eta\\sigma^2}{2}$, which is at most ' +
+    '$\\frac{L D^2}{2T} + \\frac{D\\sigma}{\\sqrt{T}}$ at the best step size',
 
   assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
   method: stochasticGradientDescent,

@@ -5,9 +5,9 @@ import { quadratic, rademacher } from 'boundlab/scenarios';
 export default theorem({
   title: 'Stochastic SAM, smooth non-convex',
   summary:
-    'With radius $\\rho$ and $\\eta \\le 1/L$, the mean squared gradient is at most $\\frac{2\\Delta}{\\eta k} + ' +
-    'L^2\\rho^2 + 2\\eta L(\\sigma^2 + L^2\\rho^2)$, which is $O(1/\\sqrt{T}) + L^2\\rho^2$ for $\\eta \\sim ' +
-    '1/\\sqrt{T}$',
+    'With radius $\\rho$ and $\\eta \\le 1/L$, the expected mean squared gradient is at most ' +
+    '$\\frac{2\\Delta}{\\eta k} + L^2\\rho^2 + 2\\eta L(\\sigma^2 + L^2\\rho^2)$, which is ' +
+    '$O(1/\\sqrt{T}) + L^2\\rho^2$ for $\\eta \\sim 1/\\sqrt{T}$',
 
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)', 'same-noise'],
   method: additiveNoiseSam,

@@ -5,7 +5,8 @@ import { VALLEY, VALLEY_NOTES, withoutPerturbation } from './shared/valley.js';
 export default theorem({
   title: 'SAM drifts along a valley',
   summary:
-    'On $e^u v^2/2$, SAM with radius $\\rho \\le 2$ lowers the sharpness $e^u$ like $\\frac{2}{\\eta\\rho^2 k}$ as long as $v \\ne 0$',
+    'On $e^u v^2/2$, SAM with radius $\\rho \\le 2$ lowers the sharpness $e^u$ to at most ' +
+    '$\\frac{2}{\\eta\\rho^2 k}$ as long as $v \\ne 0$',
 
   method: sharpnessAwareMinimization,
   parameters: { eta: '(0, inf)', rho: '(0, 2]', x0: '(-inf, inf)^2' },
@@ -20,8 +21,8 @@ export default theorem({
   },
 
   proofIdea:
-    'SAM evaluates the gradient at a distance of at least $\\rho$ from the line of minima $v = 0$. There its ' +
-    'component along $u$ is at least $h\\rho^2/2$, where $h = e^u$ is the sharpness. So ' +
+    'Since $\\rho \\le 2$, SAM evaluates the gradient at a distance of at least $\\rho$ from the line of minima ' +
+    '$v = 0$. There its component along $u$ is at least $h\\rho^2/2$, where $h = e^u$ is the sharpness. So ' +
     '$1/h^+ \\ge 1/h + \\eta\\rho^2/2$.',
 
   tightness: { ratio: 1, on: on({ eta: 0.01, rho: 0.1, x0: [0, 0.001], T: 1 }) },

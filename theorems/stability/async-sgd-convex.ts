@@ -6,7 +6,7 @@ export default theorem({
   title: 'On-average stability of asynchronous SGD, smooth convex',
   summary:
     'On nonnegative convex $L$-smooth losses and a set of diameter $r$, the delay $\\tau$ adds ' +
-    '$2eL^2r^2\\eta^2\\tau k$ to the mean squared distance of two runs',
+    '$2eL^2r^2\\eta^2\\tau k$ to the bound on the mean squared distance of two runs',
 
   assumes: ['convex@each', 'smooth(L)@each', 'minimizer', 'component-minima(S)', 'uniform-sampling'],
   method: projectedDelaySgd,

@@ -34,9 +34,9 @@ export default theorem({
   source: 'richards2020, Lemma 13',
 
   proofIdea:
-    'A step on a common example is nonexpansive, and a replaced example adds at most $2\\eta G/m$ to the expected ' +
-    'distance at its node. Mixing distributes this distance according to the powers of $W$. The gap is an average ' +
-    'over the position of the replaced example, and each row of a power of $W$ sums to 1.',
+    'Since $\\eta \\le 2/L$, a step on a common example is nonexpansive, and a replaced example adds at most ' +
+    '$2\\eta G/m$ to the expected distance at its node. Mixing distributes this distance according to the powers of ' +
+    '$W$. The gap is an average over the position of the replaced example, and each row of a power of $W$ sums to 1.',
 
   notes:
     'The nodes start at a common point, take a step of SGD on their own examples, and then mix their weights. The ' +

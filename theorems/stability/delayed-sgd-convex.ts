@@ -14,7 +14,8 @@ const lessThanAnEpoch = on(opposedLosses, { n: 8, T: 2 });
 export default theorem({
   title: 'Stability of SGD with a delay, smooth convex',
   summary:
-    'With the delay $\\tau$, the expected generalization gap is at most $(1 + \\sqrt{1 + 2\\tau})\\frac{2G^2\\eta T}{n}$',
+    'With the delay $\\tau$ and $\\eta \\le \\frac{2}{(1 + 2\\tau)L}$, the expected generalization gap is at most ' +
+    '$(1 + \\sqrt{1 + 2\\tau})\\frac{2G^2\\eta T}{n}$',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'uniform-sampling'],
   method: delayedGradientDescent,

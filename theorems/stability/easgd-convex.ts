@@ -14,7 +14,8 @@ const opposedLosses = on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] 
 export default theorem({
   title: 'Stability of elastic averaging SGD, smooth convex',
   summary:
-    'The center has an expected generalization gap of at most $\\frac{\\beta}{\\alpha + \\beta} \\cdot \\frac{2G^2\\eta T}{n}$',
+    'For $\\eta \\le 2(1 - \\alpha)/L$, the center has an expected generalization gap of at most ' +
+    '$\\frac{\\beta}{\\alpha + \\beta} \\cdot \\frac{2G^2\\eta T}{n}$',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'uniform-sampling'],
   method: easgd({ al: 'alpha', be: 'beta' }),
@@ -50,10 +51,10 @@ export default theorem({
   source: ['hardt2016, for the argument', 'zhang2015, for the method'],
 
   proofIdea:
-    'A gradient step on a common example is nonexpansive, and the replaced example adds at most $2\\eta G/n$ in ' +
-    'expectation. So the expected distances $u$ of the workers and $c$ of the centers in the two runs satisfy ' +
-    '$u^+ \\le (1 - \\alpha)u + \\alpha c + 2\\eta G/n$ and $c^+ \\le (1 - \\beta)c + \\beta u$. Solve this linear ' +
-    'recursion.',
+    'A gradient step of size $\\eta/(1 - \\alpha) \\le 2/L$ on a common example is nonexpansive, and the replaced ' +
+    'example adds at most $2\\eta G/n$ in expectation. So the expected distances $u$ of the workers and $c$ of the ' +
+    'centers in the two runs satisfy $u^+ \\le (1 - \\alpha)u + \\alpha c + 2\\eta G/n$ and ' +
+    '$c^+ \\le (1 - \\beta)c + \\beta u$. Solve this linear recursion.',
 
   testRanges: { p: '1..3' },
 

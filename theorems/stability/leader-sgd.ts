@@ -13,12 +13,13 @@ const opposedLosses = on(linearLosses({ examples: [[1], [-1]], L: 1, start: [0] 
 export default theorem({
   title: 'Generalization of Leader SGD',
   summary:
-    'If the training loss selects the leader among $p$ workers, the expected gap is $O(\\eta G^2 T\\sqrt{T \\log p/n})$ for large $n$',
+    'If the training loss selects the leader among $p$ workers, the expected generalization gap is ' +
+    '$O(\\eta G^2 T\\sqrt{T \\log p/n})$ for large $n$',
 
   assumes: ['lipschitz(G)@each', 'uniform-sampling'],
   method: leaderSgd,
   where: ['p ∈ ℕ', 'eta > 0', '0 <= lambda <= 1/eta'],
-  symbols: { p: 'number of workers', lambda: '$\\lambda$ strength of the pull toward the leader [F/X^2]' },
+  symbols: { p: 'number of workers', lambda: '$\\lambda$ strength of the coupling to the leader [F/X^2]' },
   claims: {
     gap: {
       claim: 'E[genGap] <= eta*G^2*k*(2*p*k/n + sqrt(2*k*log(p)/n))',

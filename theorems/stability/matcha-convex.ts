@@ -5,8 +5,8 @@ import { contradictingLabels, linearLosses, pair, path } from 'boundlab/scenario
 export default theorem({
   title: 'Stability of MATCHA, smooth convex',
   summary:
-    'With $n$ nodes of $m$ examples each and nonnegative mixing weights, replacing one example moves their average by ' +
-    'at most $\\frac{2G\\eta T}{nm}$ in expectation, for any probabilities of the matchings',
+    'With $n$ nodes of $m$ examples each, $\\eta \\le 2/L$ and nonnegative mixing weights, replacing one example ' +
+    'moves their average by at most $\\frac{2G\\eta T}{nm}$ in expectation, for any probabilities of the matchings',
 
   assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', 'doubly-stochastic'],
   method: matcha({ m: 'H' }),
@@ -42,9 +42,9 @@ export default theorem({
 
   proofIdea:
     'The matchings do not depend on the data, so both runs can use the same ones. Each mixing matrix is doubly ' +
-    'stochastic, and does not increase the sum of the distances of the nodes. A gradient step on a common example is ' +
-    'nonexpansive too. The replaced example is drawn with probability $1/m$, and then adds at most $2\\eta G$ to ' +
-    'this sum.',
+    'stochastic, and does not increase the sum of the distances of the nodes. A gradient step of size ' +
+    '$\\eta \\le 2/L$ on a common example is nonexpansive too. The replaced example is drawn with probability $1/m$, ' +
+    'and then adds at most $2\\eta G$ to this sum.',
 
   without: {
     alpha: {

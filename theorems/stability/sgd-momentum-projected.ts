@@ -60,8 +60,8 @@ export default theorem({
 
   proofIdea:
     'A gradient step contracts the distance of the runs by $1 - q$, and the projection is nonexpansive. Momentum ' +
-    'adds at most $\\beta$ times the last two distances, which the contraction outweighs. The replaced example has ' +
-    'probability $1/n$, and adds at most $2\\eta G$.',
+    'adds at most $\\beta$ times the last two distances, which the contraction outweighs, since $\\beta < q/3$. The ' +
+    'replaced example has probability $1/n$, and adds at most $2\\eta G$.',
 
   examples: on(opposedLosses(0.2, 12), { R: 6, n: 30 }),
   testRanges: { mu: '[0.01*K, 10*K]', R: '[0.05*B/mu, 2*B/mu]' },
