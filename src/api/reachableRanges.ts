@@ -17,7 +17,7 @@ import { integerRange } from '../model/definitions/parameterRules.js';
 import type { Theorem } from '../model/definitions/theorem.js';
 import { DEFAULT_HORIZON } from '../model/reader/testRanges.js';
 import { theorem as readTheorem, specOf, writtenSpecOf } from '../model/reader/theorem.js';
-import { drawTestCase } from '../model/simulation/generateTestCase.js';
+import { drawTestCase, NoTestCase, type ScenarioCombination } from '../model/simulation/generateTestCase.js';
 import { claimedHorizons } from '../model/simulation/hypotheses.js';
 import {
   buildSetup,
@@ -96,9 +96,19 @@ function reachesClaims(underTest: TheoremUnderTest, testCase: TestCase): boolean
   });
 }
 
+/** If no scenario fits the assumptions, no range helps, and the check itself says why. */
+function combinationsOrNone(underTest: TheoremUnderTest): ScenarioCombination[] {
+  try {
+    return attempt(() => scenarioCombinations(underTest)) ?? [];
+  } catch (error) {
+    if (error instanceof NoTestCase) return [];
+    throw error;
+  }
+}
+
 function countAdmissible({ id, theorem, library }: LoadedTheorem): number {
   const underTest = theoremUnderTest(id, theorem, library);
-  const combinations = attempt(() => scenarioCombinations(underTest)) ?? [];
+  const combinations = combinationsOrNone(underTest);
   let count = 0;
   for (let index = 0; index < DRAWS.total && count < DRAWS.admissible && combinations.length > 0; index++) {
     const combination = combinations[index % combinations.length];

@@ -48,7 +48,7 @@ describe('writtenClaim', () => {
       { latex: '\\mathbb{E}[f(x_k) - f^\\star]' },
       {
         latex: '{} \\le (1 - \\eta \\mu)^{k} \\left( \\Delta - \\frac{\\eta L \\sigma^2}{2 \\mu} \\right)',
-        summary: 'term of the initial point',
+        summary: 'initial gap term',
       },
       { latex: '{} + \\frac{\\eta L \\sigma^2}{2 \\mu}', summary: 'noise floor' },
     ]);
