@@ -7,14 +7,14 @@ import type { Arithmetic } from '../arithmetic.js';
 import type { Program } from '../loops.js';
 import type { Stream } from '../random.js';
 import type { SampledRows } from '../sampledSteps.js';
+import type { Scalar } from './scalar.js';
 
 declare const kind: unique symbol;
 
 /** An element of a {@link Space}. Its representation depends on the space. */
 export type Vector = { readonly [kind]: 'vector' };
 
-/** A number in float64, in high precision, or in symbolic form. It has no operators: use a {@link Field}. */
-export type Scalar = { readonly [kind]: 'scalar' };
+export type { Scalar };
 
 /**
  * Arithmetic on {@link Scalar} values, for code that must run both in float64 and in high precision.

@@ -23,8 +23,6 @@ const ALWAYS_REFUTED = [
   'noisy-newton-floor',
   'damped-newton-linear',
 ];
-/** These true bounds are tight on runs with heavy tails, and have neither a proof nor exact expectations. */
-const HEAVY_TAILED = ['forward-equality', 'heavy-tailed-step'];
 const TIMEOUT = 400_000;
 const SEED = 5;
 
@@ -40,8 +38,7 @@ describe('a check', { timeout: TIMEOUT }, () => {
 
   it.each(alwaysRefuted(SETS.blind))('refutes $id', { tags: 'release' }, expectRefuted);
 
-  it.each(SETS.true)('passes the true theorem $id, unless its tail is heavy', { tags: 'release' }, (entry) => {
-    const allowed = HEAVY_TAILED.includes(entry.id) ? ['holds', 'inconclusive'] : ['holds'];
-    expect(allowed).toContain(entry.verdictAt(SEED).verdict);
+  it.each(SETS.true)('passes the true theorem $id', { tags: 'release' }, (entry) => {
+    expect(entry.verdictAt(SEED).verdict).toBe('holds');
   });
 });

@@ -88,9 +88,9 @@ it.each(
     [['u_k ~ normal(0, 1)', 'x_{k+1} = x_k - (1 + 2*u_k)/(2*L)*∇f(x_k)'], 'E[|x_k - x*|^2] <= 3*D^2'] as const,
     [['u ~ normal', 'x+ = x - 2.5/((d + 2)*L)*<∇f(x), u>*u'], 'E[distSquared] <= 3*D^2'] as const,
   ].flatMap(([method, claim]) => [1, 2, 3].map((seed) => ({ method, claim, seed }))),
-)('does not pass $method, which is unstable in mean square, at seed $seed', { tags: 'release' }, (spec) => {
+)('refutes $method, which is unstable in mean square, at seed $seed', { tags: 'release' }, (spec) => {
   const { method, claim, seed } = spec;
-  expect(check(theorem({ assumes: STRONGLY_CONVEX, method, claim }), { quick: true, seed }).verdict).not.toBe('holds');
+  expect(check(theorem({ assumes: STRONGLY_CONVEX, method, claim }), { quick: true, seed }).verdict).toBe('violated');
 });
 
 // Gower and Richtárik (2017). If mu = L, the bound is 0, and every run consists of rounding errors.
