@@ -39,6 +39,16 @@ export interface LineProblem {
 /** The zero function, so that proximal steps change nothing. */
 const proximal = l1Norm(0);
 
+/** Returns the proximal step of a parabola with its minimum at 0. */
+function proximalPointOf({ diagonal }: Objective): Problem['proximalPoint'] {
+  return (
+    diagonal &&
+    ((A, x, step, out) => {
+      out[0] = A.div(x[0], A.add(A.of(1), A.mul(step, A.of(diagonal.spectrum[0]))));
+    })
+  );
+}
+
 /**
  * Returns the values of a measure in a run of k iterations. All components of a finite sum are the same function.
  *
@@ -73,7 +83,7 @@ export function runOnLine(
     const run =
       variance === undefined
         ? interpretFloat({ problem: { ...problem, proximal } }, arena)
-        : interpretMoments({ problem, noise }, floatField);
+        : interpretMoments({ problem: { ...problem, proximalPoint: proximalPointOf(objective) }, noise }, floatField);
     return trajectory(plan, problem, scope, run, seededStreams(1));
   });
   return rows.map((measurements) => measurements[measured.symbol] as number);
