@@ -15,6 +15,7 @@ const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
 afterEach(() => warn.mockClear());
 const ONLY_PROOF = expect.stringContaining('only the proof supports');
 
+const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)'] as const;
 const uniform = (claim: string) => theorem({ where: ['z ~ Uniform(0, 1)', '0 <= a <= 1'], claim });
 /** No affordable sample confirms the first bound. */
 const PARTLY_DECIDED = 'P[z > 2] <= (10^-9 if a < 1/2 else 0.5)';
@@ -64,6 +65,25 @@ describe('property', () => {
       ).toThrow();
     },
   );
+
+  it('refutes a method that is unstable in mean square', () => {
+    const method = ['a ~ exponential(1)', 'x+ = x - 1.2*a/L*∇f(x)'];
+    const subject = theorem({ assumes: STRONGLY_CONVEX, method, claim: 'E[gap] <= 10^6*Delta' });
+    expect(String(run(subject, 20).errorInstance)).toContain('violated');
+  });
+
+  it('does not discard a heavy tail without exact expectations', () => {
+    // A lognormal step size has no moments. The mean gap grows by the factor 1.2 in each step.
+    const method = ['u_k ~ normal(0, 1)', 'x_{k+1} = x_k - exp(u_k)/(2*L)*∇f(x_k)'];
+    const subject = theorem({ assumes: STRONGLY_CONVEX, method, claim: 'E[gap] <= 4*Delta' });
+    expect(String(run(subject, 20).errorInstance)).toMatch(/inconclusive.*rare large values/s);
+  });
+
+  it('discards a heavy tail of a claim that holds on exact expectations', () => {
+    const method = ['u ~ uniform^d', 'x+ = x - u^(-1/3)*∇f(x)/(2*L)'];
+    const subject = theorem({ assumes: STRONGLY_CONVEX, method, claim: 'E[gap] <= (1 - 3*mu/(4*L))^k*Delta' });
+    expect(run(subject, 12).failed).toBe(false);
+  });
 
   it('ends a draw when its budget is spent', () => {
     const countSkips = () =>

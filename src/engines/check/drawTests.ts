@@ -6,10 +6,11 @@
 import { mapWithinBudget, WORK_PER_SECOND, withBudget } from '../../common/work.js';
 import { effortOf } from '../../model/simulation/effort.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { drawPool } from '../../model/simulation/testCasePool.js';
 import { type LabeledTestCase, TestRunner } from '../../model/simulation/testRunner.js';
-import type { ClaimResult } from '../testing/claimResult.js';
-import { MIN_RESOLVED_FRACTION } from '../testing/sampled.js';
-import { testClaim } from '../testing/testClaim.js';
+import type { ClaimResult, Violation } from '../testing/claimResult.js';
+import { hasHeavyTail, MIN_RESOLVED_FRACTION } from '../testing/sampled.js';
+import { testClaim, testExactMeans } from '../testing/testClaim.js';
 import { hasContradiction, isProved, type ProofStage, proofStage } from './proofStage.js';
 
 /** The budget of one draw. It equals that of all random tests of a quick check. */
@@ -32,6 +33,7 @@ export class DrawTests {
   private readonly counts = new Map<number, { decided: number; undecided: number; unmet: number }>();
   /** The claims that pass by their proofs, since too few draws decide them. */
   private readonly settled = new Set<number>();
+  private readonly exactMeans = new Map<number, ReturnType<typeof testExactMeans>>();
   private proofs?: ProofStage;
 
   constructor(
@@ -61,11 +63,16 @@ export class DrawTests {
   }
 
   /**
-   * Counts the results of a draw, and returns an unproved claim of which too few draws were decided, if there is one.
+   * Counts the results of a draw. Returns an unproved claim of which too few draws were decided, or whose heavy tail
+   * exact expectations do not excuse, if there is one.
    */
-  count(results: readonly DrawResult[]): { claim: number; reason: string } | undefined {
+  count(results: readonly DrawResult[]): { claim: number; reason?: string; violation?: Violation } | undefined {
     for (const result of results.filter(({ claim }) => !this.settled.has(claim))) {
       const { claim, isUnresolved } = result;
+      if (hasHeavyTail(result) && !this.hasProof(claim)) {
+        const { direct, isSupported } = this.exactMeansOf(claim);
+        if (!isSupported) return { claim, reason: result.reason, violation: direct?.violation };
+      }
       const reason = this.whyGivenUp(result);
       if (reason === undefined) continue;
       if (this.hasProof(claim)) {
@@ -102,6 +109,18 @@ export class DrawTests {
     const total = counts.decided + undecided;
     if (undecided < MIN_UNDECIDED_DRAWS || counts.decided >= MIN_RESOLVED_FRACTION * total) return undefined;
     return `${undecided} of ${total} draws were undecided; in the last, ${reason}`;
+  }
+
+  /** Compares a claim with the exact expectations that a quick check computes. */
+  private exactMeansOf(index: number): ReturnType<typeof testExactMeans> {
+    if (!this.exactMeans.has(index)) {
+      const { underTest, seed } = this;
+      const runner = new TestRunner(underTest, seed, effortOf({ quick: true }));
+      const test = () =>
+        testExactMeans(runner, underTest.theorem.claims[index], drawPool(underTest, seed, runner.effort));
+      this.exactMeans.set(index, withBudget(DRAW_WORK, test).value);
+    }
+    return this.exactMeans.get(index)!;
   }
 
   private hasProof(index: number): boolean {
