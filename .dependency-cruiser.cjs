@@ -182,7 +182,7 @@ module.exports = {
       { path: '^src/output/plots/' },
       {
         pathNot:
-          '^src/output/plots/|^src/(common/greek|common/escaped|numerics/fitLine|api/experiments/rateTable|engines/reproduce/resultTable)[.]ts$',
+          '^src/output/plots/|^src/(common/arrays|common/greek|common/escaped|numerics/fitLine|api/experiments/rateTable|engines/reproduce/resultTable)[.]ts$',
         dependencyTypesNot: ['type-only'],
       },
     ),

@@ -37,7 +37,7 @@ describe('series', () => {
 
   it('gives an exact expectation no band, and a sampled mean one that contains it', () => {
     expect(series(EXACT).measured.lower).toBeUndefined();
-    const { at, measured } = series('variance-reduction/saga-strongly-convex', { runs: 50, horizon: 40 });
+    const { at, measured } = series('variance-reduction/saga-pl', { runs: 50, horizon: 40 });
     expect(measured.estimator).toBe('mean of 50 runs');
     at.forEach((_, i) => {
       expect(measured.lower?.[i]).toBeLessThanOrEqual(measured.values[i]);

@@ -118,7 +118,7 @@ describe('an arbitrary sequence of step sizes', () => {
   });
 
   it('is proved within its limits, and not only for the family that tests it', () => {
-    expect(verdict(descent('0 < eta_k <= 2/L'))).toBe('proved for every k >= 1, L > 0, 0 < eta_k <= 2/L');
+    expect(verdict(descent('0 < eta_k <= 2/L'))).toBe('proved for every k >= 0, L > 0, 0 < eta_k <= 2/L');
     expect(verdict(descent('0 < eta_k <= 3/L'))).toMatch(/not seen to be a sum of squares/);
   });
 

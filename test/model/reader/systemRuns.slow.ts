@@ -51,7 +51,8 @@ describe('a long run', () => {
     ['a long delay', { method: 'x_{k+1} = x_k - ∇f(x_{k - 3*H}; ξ_k)/(400*L)', where: ['H = 50'] }],
     ['unbounded delays', { method: 'r_k ~ 0..k; x_{k+1} = x_k - ∇f(x_{r_k}; ξ_k)/(900*L)' }],
   ])('with %s has the same values if it forgets old members', (_, text) => {
-    const forgetting = { assumes: NOISY, claim: 'E[min_{j=0}^{k} f(x_j) + f(x_k)] <= 1', title: 'test', ...text };
+    const claim = 'E[min_{j=0}^{k} |∇f(x_j)| + |∇f(x_k)|] <= 1';
+    const forgetting = { assumes: NOISY, claim, title: 'test', ...text };
     const forgotten = leftSides(stated(forgetting), 900).values;
     const kept = leftSides(stated(keepingAll(forgetting)), 900).values;
     expect(new Set(forgotten).size).toBeGreaterThan(800);
