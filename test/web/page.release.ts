@@ -70,7 +70,9 @@ const QUERIES = {
   'why does momentum help': 'momentum/nesterov-convex-simplified',
   'largest stable learning rate': 'gd/edge-of-stability-quadratic',
 };
-const SHOWN = [...new Set([...IDS, ...DRAWN, ...REFUTED, ...Object.values(QUERIES), ADAM])];
+/** The page shows the command that checks it, which has no space or hyphen to break at. */
+const LONG_ID = 'generalization/symmetrization';
+const SHOWN = [...new Set([...IDS, ...DRAWN, ...REFUTED, ...Object.values(QUERIES), ADAM, LONG_ID])];
 
 /** Timeouts in milliseconds, which allow for a busy machine. */
 vi.setConfig({ testTimeout: 300_000 });
@@ -456,7 +458,7 @@ describe.skipIf(!browser)('the page of a theorem', () => {
   it('cuts no formula off on a phone', async () => {
     await open('#/false', PHONE);
     const screens = await page.evaluate<FirstScreen[]>(
-      firstScreens([...new Set([...DRAWN.slice(0, 12), ...IDS, ADAM])]),
+      firstScreens([...new Set([...DRAWN.slice(0, 12), ...IDS, ADAM, LONG_ID])]),
     );
     expect(screens.filter(({ cutOff, isWide }) => cutOff.length > 0 || isWide)).toEqual([]);
   });
