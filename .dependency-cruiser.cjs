@@ -20,6 +20,7 @@ const LAYERS = [
   'engines/external',
   'api',
   'output/plots',
+  'output/statement',
   'output/format',
   'integrations',
   'web',
@@ -57,7 +58,8 @@ const TEXT_READERS = [
   'model/simulation/define(Method|Measure)',
   'engines/proofs/checker/(obligation|facts|statement)',
   'web/session/typesetReading',
-  'web/data/(proofOutline|sentence)',
+  'output/statement/sentence',
+  'web/data/proofOutline',
 ];
 
 const CERTIFICATE_CHECKER =
@@ -182,7 +184,7 @@ module.exports = {
       { path: '^src/output/plots/' },
       {
         pathNot:
-          '^src/output/plots/|^src/(common/arrays|common/greek|common/escaped|numerics/fitLine|api/experiments/rateTable|engines/reproduce/resultTable)[.]ts$',
+          '^src/output/plots/|^src/(common/arrays|common/greek|common/escaped|common/errors|common/layout|numerics/fitLine|api/experiments/rateTable|engines/reproduce/resultTable)[.]ts$',
         dependencyTypesNot: ['type-only'],
       },
     ),

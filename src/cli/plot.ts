@@ -33,18 +33,18 @@ export function plotFormat(file: string): PlotFormat {
 }
 
 /** Plots both sides of each claim against the iteration. */
-export async function writePlot(file: string, format: PlotFormat, all: readonly ResultTable[]): Promise<void> {
-  await writeFigures(file, format, all[0].title, (theme) => all.map((table) => resultsFigure(table, { theme })));
+export function writePlot(file: string, format: PlotFormat, all: readonly ResultTable[]): void {
+  writeFigures(file, format, all[0].title, (theme) => all.map((table) => resultsFigure(table, { theme })));
 }
 
 /** Writes all figures to an HTML page, or only the first figure to an image. */
-export async function writeFigures(
+export function writeFigures(
   file: string,
   format: PlotFormat,
   title: string,
   figures: (theme: ThemeName) => readonly Figure[],
-): Promise<void> {
+): void {
   const markup = format === 'html' ? figurePage(title, figures) : toSvg(figures('light')[0]);
-  if (format === 'png') writeOutput(file, withPngMark(await toPng(markup)));
+  if (format === 'png') writeOutput(file, withPngMark(toPng(markup)));
   else writeMarkup(file, markup);
 }

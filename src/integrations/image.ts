@@ -1,5 +1,6 @@
 /** Converts SVG images to PNG with resvg, which is an optional dependency because it contains native code. */
 
+import { createRequire } from 'node:module';
 import { BoundlabError } from '../common/errors.js';
 
 /** Pixels of a PNG per CSS pixel. */
@@ -14,8 +15,8 @@ const FONT_SAMPLE = '<svg xmlns="http://www.w3.org/2000/svg" width="20" height="
  *
  * @throws {@link BoundlabError} if resvg is not installed, or if the system has no font.
  */
-export async function toPng(svg: string): Promise<Uint8Array> {
-  const { Resvg } = await loadResvg();
+export function toPng(svg: string): Uint8Array {
+  const { Resvg } = loadResvg();
   // Without a font, resvg silently omits all text.
   if (new Resvg(FONT_SAMPLE).render().pixels.every((channel) => channel === 0))
     throw new BoundlabError({
@@ -26,9 +27,9 @@ export async function toPng(svg: string): Promise<Uint8Array> {
   return new Resvg(svg, { font: FONT, fitTo: { mode: 'zoom', value: RESOLUTION } }).render().asPng();
 }
 
-async function loadResvg(): Promise<typeof import('@resvg/resvg-js')> {
+function loadResvg(): typeof import('@resvg/resvg-js') {
   try {
-    return await import('@resvg/resvg-js');
+    return createRequire(import.meta.url)('@resvg/resvg-js');
   } catch {
     throw new BoundlabError({
       where: 'PNG output',

@@ -6,6 +6,8 @@ import { escaped } from '../common/escaped.js';
 
 /** The global object that tslab defines in a cell. The main module is bin/tslab, wherever that is installed. */
 interface Kernel {
+  /** The variables of the cells that have run. */
+  readonly exports: object;
   readonly require: { readonly main: { require(id: '../dist/jupyter.js'): KernelModule } };
 }
 
@@ -21,6 +23,10 @@ export const INSPECT = Symbol.for('nodejs.util.inspect.custom');
 // In a notebook, the stack and the fields of an error would bury its message.
 if (findKernel())
   Object.defineProperty(BoundlabError.prototype, INSPECT, { value: Error.prototype.toString, configurable: true });
+
+// tslab rewrites a variable of an earlier cell to `exports.steps`, but not in `{ steps }`, which then looks for a
+// global. So the global object inherits these variables.
+if (findKernel()) Object.setPrototypeOf(Object.getPrototypeOf(globalThis), findKernel()!.exports);
 
 /** Sends one output in several MIME types, of which a viewer shows the richest. tslab's `display` can send only one. */
 export function display(where: string, data: Readonly<Record<string, unknown>>, id?: string, isUpdate = false): void {

@@ -71,11 +71,8 @@ reproduce('sgd:convex:other');
 reproduce(`${computed}:pl`);
 loadTheorem('sgd:pl').subject;
 loadTheorem(`${computed}:pl`).subject;
-// @ts-expect-error
-reproduce('sdg:pl');
-// @ts-expect-error
+// A wrong cell compiles, since its error at run time lists the cells.
 reproduce('sgd:nonconvex');
-// @ts-expect-error
 loadTheorem('sdg:pl');
 
 // Methods

@@ -1,14 +1,15 @@
 /** Names the cells of the survey by their row and column, as in 'adam:non-convex'. */
 
 import { DefinitionError } from '../../common/errors.js';
-import type { RowName } from '../../language/check/names.generated.js';
-import type { SurveySetting } from '../../model/definitions/surveyPosition.js';
 import type { LoadedTheorem } from '../../model/simulation/registry.js';
 import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
 import { findRow, type GridCell, isMethodRow, listRates, selectRows } from '../survey/rows.js';
 
-/** The row and the column of a cell of the survey, and for a further rate its claim. */
-export type CellName = `${RowName}:${SurveySetting}` | `${RowName}:${SurveySetting}:${string}`;
+/**
+ * The row and the column of a cell of the survey, and for a further rate its claim. The compiler admits any such name,
+ * so that a wrong one gets the error that lists the cells.
+ */
+export type CellName = `${string}:${string}`;
 
 /** A further rate below a cell also has the name of its claim, or 'other'. */
 export const nameCell = ({ method, setting, principal, claim = 'other' }: GridCell): string =>

@@ -2,8 +2,11 @@
 
 import type { Control } from '../../common/control.js';
 import type { Reproduction } from '../../engines/reproduce/reproduction.js';
+import type { Counterexample } from '../../engines/testing/verdict.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
 import type { LoadedTheorem } from '../../model/simulation/registry.js';
 import { check } from '../check.js';
+import { solverOf } from '../solvers/solverMethod.js';
 import { originalOf } from '../theoremAt.js';
 
 /** Evidence against a theorem, which replaces the status of a measured rate. */
@@ -32,4 +35,12 @@ export function findObjection(
   if (order?.status === 'grows')
     return { status: 'inconclusive', reason: 'in the quick check, the constant of the O(...) claim keeps growing' };
   return undefined;
+}
+
+/** Names the two common mistakes in a solver that has run: a missing `yield`, and a NaN. */
+export function explainSolverFault({ method }: Theorem, counterexample?: Counterexample): string | undefined {
+  const form = solverOf(method)?.form;
+  if (form?.isEmpty) return 'the solver returns no iterates (is a yield missing?), so it stays at x_0';
+  const hasNaN = form && counterexample?.measured === 'NaN';
+  return hasNaN ? 'some iterates of the solver are NaN, infinite or infeasible' : undefined;
 }

@@ -14,13 +14,13 @@ interface Options extends AnalyzeOptions {
   readonly quiet?: boolean;
 }
 
-export async function analyze([path]: string[], options: Options): Promise<number> {
+export function analyze([path]: string[], options: Options): number {
   const { plot, json, target, seed, all } = options;
   const format = plot === undefined ? undefined : plotFormat(plot);
   const result = analyzeData(readDataFile(path), { ...dataOptions(options), target, seed, all }, dataProgress(options));
   stdout().write(`${json ? JSON.stringify(result) : analysisText(result)}\n`);
   if (plot && format) {
-    await writeFigures(plot, format, result.name, (theme) => [analysisFigure(result, { theme })]);
+    writeFigures(plot, format, result.name, (theme) => [analysisFigure(result, { theme })]);
     stderr().write(`Wrote ${plot}.\n`);
   }
   return 0;

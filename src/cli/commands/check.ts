@@ -90,7 +90,7 @@ async function checkArguments(args: string[], options: Options, cases: JUnitCase
     );
   }
   append(cases, [...reports.map(junitCase), ...incompleteCases(left)]);
-  await plot?.(verdictsOf(reports));
+  plot?.(verdictsOf(reports));
   if (checked.failure) stderr().write(`${formatError(checked.failure)}\n`);
   printIncomplete(left, options, checked.unfinished);
   if (checked.signal) return EXIT[checked.signal];
@@ -111,16 +111,16 @@ async function checkArguments(args: string[], options: Options, cases: JUnitCase
  * Validates the file name of `--plot`, and returns a function that writes the plot. It shows the constant of an O(...)
  * claim, and measured/bound for any other claim.
  */
-async function verdictPlotter(file: string): Promise<(verdicts: readonly Verdict[]) => Promise<void>> {
+async function verdictPlotter(file: string): Promise<(verdicts: readonly Verdict[]) => void> {
   const [{ plotFormat, writeFigures }, { orderFigure }, { verdictFigure }] = await Promise.all([
     import('../plot.js'),
     import('../../output/plots/order.js'),
     import('../../output/plots/verdict.js'),
   ]);
   const format = plotFormat(file);
-  return async (verdicts) => {
+  return (verdicts) => {
     if (verdicts.length === 0) return;
-    await writeFigures(file, format, verdicts[0].title, (theme) =>
+    writeFigures(file, format, verdicts[0].title, (theme) =>
       verdicts.flatMap((verdict) =>
         verdict.order
           ? verdict.claims.flatMap(({ order, statement }) =>

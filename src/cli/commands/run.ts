@@ -40,7 +40,7 @@ export async function run([argument, ...files]: string[], options: Options): Pro
   const theorem = loadedTheorem(workspace, selectOne(workspace, argument).id);
   const data = dataProblem(options);
   const { plots, records, table, report } = data ? runOnData(theorem, data, options) : simulate(theorem, options);
-  if (plot && format && plots) await plotting?.writePlot(plot, format, plots);
+  if (plot && format && plots) plotting?.writePlot(plot, format, plots);
   if (parquet && records)
     writeOutput(parquet, (await import('../parquet.js')).toParquet(records.columns, records.metadata));
   stdout().write(json ? `${JSON.stringify(table, encodeNonFinite)}\n` : `${report}\n`);

@@ -4,16 +4,16 @@ import { rateTable } from '../../api/experiments/rateTable.js';
 import { maxOf } from '../../common/arrays.js';
 import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { type ResultsFigureOptions, resultsFigure } from './results.js';
-import { toSvg } from './svg.js';
+import { naturalHeight, toSvg } from './svg.js';
 import { element } from './svgText.js';
 
 const WIDTH = 520;
 const MAX_COLUMNS = 3;
 
 export function reproductionSvg(rates: readonly Reproduction[], { theme }: ResultsFigureOptions = {}): string {
-  const figures = rates.map((rate) => resultsFigure(rateTable(rate), { theme, width: WIDTH }));
+  const figures = rates.map((rate) => resultsFigure(rateTable(rate), { theme }));
   const columns = Math.min(MAX_COLUMNS, rates.length);
-  const rowHeight = maxOf(figures.map(({ layout }) => layout.height!));
+  const rowHeight = maxOf(figures.map((figure) => naturalHeight(figure, WIDTH)));
   const size = { width: WIDTH * columns, height: rowHeight * Math.ceil(rates.length / columns) };
   const panels = figures.map((figure, i) => {
     const transform = `translate(${WIDTH * (i % columns)} ${rowHeight * Math.floor(i / columns)})`;

@@ -1,17 +1,20 @@
 /** Draws a figure as SVG. Plotly itself needs a browser for that. */
 import { maxOf } from '../../common/arrays.js';
+import { BoundlabError } from '../../common/errors.js';
 import type { Coordinate, Figure, FigureAxis, Layout, Trace } from './figure.js';
 import { formatSignificant, logTicks, paddedRange } from './scales.js';
 import { marker, markerOf, type Plane, pathOf, scatter, stroke } from './svgMarks.js';
-import { element, linesOf, text, textWidth } from './svgText.js';
+import { element, linesOf, round, text, textWidth, wrapText } from './svgText.js';
 import { themeOf } from './theme.js';
 
-/** The size of an image in CSS pixels. */
+/** The size of an image in CSS pixels, and its text. */
 export interface SvgSize {
-  /** Default 860. */
+  /** Default 860. One column of a paper has about 330. */
   readonly width?: number;
-  /** Default: the figure's own height, or 480. */
+  /** Default: the figure's own height, or one that suits the width. */
   readonly height?: number;
+  /** Whether the title is drawn. Default true. */
+  readonly title?: boolean;
   /** The text for screen readers. Default: the title. */
   readonly label?: string;
 }
@@ -30,16 +33,52 @@ interface Scale {
 }
 
 const FONT = 13;
-const LEGEND = { left: 18, row: 22, key: 38, gap: 28 };
+const TITLE = { left: 18, size: 16 };
+const LEGEND = { left: 18, row: 22, line: 17, key: 38, gap: 28 };
+/** The room for the ticks and the title of the horizontal axis. */
+const X_AXIS = 60;
+/** Below this width the text is smaller: 8 points, as in the captions of a paper. */
+const NARROW = { width: 480, zoom: 0.82 };
+/** The smallest width and height of the area between the axes. */
+const MIN_PLOT = 40;
+
+/** Annotations are positioned for the size of their text, so a figure that has some is not zoomed. */
+const zoomOf = ({ layout }: Figure, width: number): number =>
+  width < NARROW.width && !layout.annotations?.length ? NARROW.zoom : 1;
+
+/** Wraps the title and the legend for a width, and returns the room that they need above and below the plot. */
+function arrange({ data, layout }: Figure, width: number, hasTitle: boolean) {
+  const given = hasTitle ? layout.title : undefined;
+  const title = given && { ...given, text: wrapText(given.text, width - 2 * TITLE.left, TITLE.size) };
+  const lines = (html: string | undefined): number => (html ? linesOf(html).length : 0);
+  const needed = title ? 22 + 21 * lines(title.text) + 16.5 * lines(title.subtitle?.text) : 0;
+  const top = layout.title && !hasTitle ? 12 : Math.max(layout.margin?.t ?? 24, needed);
+  const legend = legendOf(layout.showlegend === false ? [] : data, width);
+  return { title, top, keys: legend.keys, below: X_AXIS + legend.height };
+}
+
+/** Returns the height of a figure in pixels. Unless the figure sets it, the plot keeps its shape at any width. */
+export function naturalHeight(figure: Figure, width: number, hasTitle = true): number {
+  const zoom = zoomOf(figure, width);
+  const { top, below } = arrange(figure, width / zoom, hasTitle);
+  return figure.layout.height ?? Math.ceil(zoom * (top + below) + Math.min(340, 0.55 * width));
+}
 
 /**
- * Returns a figure as the text of an SVG file. This needs neither a browser nor Plotly.
+ * Returns a figure as the text of an SVG file, laid out for the given width. This needs neither a browser nor Plotly.
  *
+ * @throws {@link BoundlabError} if a trace is not of the type 'scatter', or if the size leaves no room for the plot.
  * @example
- * writeFileSync('rate.svg', toSvg(reproduce('gd/pl-linear').figure));
+ * writeFileSync('rate.svg', toSvg(reproduce('gd/pl-linear').figure, { width: 330, title: false }));
  */
-export function toSvg({ data, layout }: Figure, options: SvgSize = {}): string {
-  const { width = 860, height = layout.height ?? 480 } = options;
+export function toSvg(figure: Figure, options: SvgSize = {}): string {
+  const { data, layout } = figure;
+  expectScatter(data);
+  const { width: outerWidth = 860, title: hasTitle = true } = options;
+  const size = { width: outerWidth, height: options.height ?? naturalHeight(figure, outerWidth, hasTitle) };
+  const zoom = zoomOf(figure, size.width);
+  const width = size.width / zoom;
+  const height = size.height / zoom;
   const theme = themeOf();
   const traces = data.map((trace, i): Trace => {
     if (trace.line?.color || trace.marker?.color) return trace;
@@ -51,25 +90,15 @@ export function toSvg({ data, layout }: Figure, options: SvgSize = {}): string {
       traces.flatMap((trace) => trace[name]),
       0.05,
     );
-  const x = axisScale('x');
-  const y = axisScale('y');
+  const { title, top, keys, below } = arrange({ data: traces, layout }, width, hasTitle);
+  const bottom = height - below;
+  if (!(bottom - top >= MIN_PLOT)) rejectSize(size);
+  const y = thinned(axisScale('y'), layout.yaxis, () => (FONT + 5) / (bottom - top));
+  const yTitle = wrapText(layout.yaxis?.title?.text ?? '', bottom - top + Math.min(top, 48), FONT + 1);
   const left =
-    26 +
-    18 * linesOf(layout.yaxis?.title?.text ?? '').length +
-    Math.max(20, maxOf(y.ticks.map(({ label }) => textWidth(label, FONT))));
-  const keys = legendOf(layout.showlegend === false ? [] : traces, width);
-  const box = {
-    left,
-    right: width - (layout.margin?.r ?? 24),
-    top: layout.margin?.t ?? 24,
-    bottom:
-      height -
-      60 -
-      legendHeight(
-        keys.map(({ trace }) => trace),
-        width,
-      ),
-  };
+    26 + 18 * linesOf(yTitle).length + Math.max(20, maxOf(y.ticks.map(({ label }) => textWidth(label, FONT))));
+  const box = { left, right: width - (layout.margin?.r ?? 24), top, bottom };
+  const x = thinned(axisScale('x'), layout.xaxis, (label) => (textWidth(label, FONT) + 12) / (box.right - left));
   const plane: Plane = {
     x: (value) => box.left + x.position(value) * (box.right - box.left),
     y: (value) => box.bottom + y.position(value) * (box.top - box.bottom),
@@ -79,21 +108,61 @@ export function toSvg({ data, layout }: Figure, options: SvgSize = {}): string {
   const ink = layout.font?.color ?? theme.ink;
   const content = [
     element('rect', { width, height, fill: layout.paper_bgcolor ?? theme.paper }),
-    heading(layout),
-    axes(layout, { x, y }, plane, box),
+    heading({ title }),
+    axes({ ...layout, yaxis: { ...layout.yaxis, title: { text: yTitle } } }, { x, y }, plane, box),
     // A nested viewport clips the marks, without an id that could collide with another figure on the page.
     element('svg', { ...area, viewBox: Object.values(area).join(' '), 'aria-hidden': 'true' }, marks.join('')),
     decorations(layout, plane, box),
-    ...keys.map((key) => legendEntry(key.trace, key.x, box.bottom + 68 + LEGEND.row * key.row)),
+    ...keys.map((key) => legendEntry(key.trace, key.x, bottom + X_AXIS + 8 + key.y)),
   ];
   const style = { 'font-family': layout.font?.family ?? 'sans-serif', fill: ink, color: ink };
-  const viewBox = `0 0 ${width} ${height}`;
+  const viewBox = `0 0 ${round(width)} ${round(height)}`;
   const label = { role: 'img', 'aria-label': options.label ?? linesOf(layout.title?.text ?? 'Figure').join(' ') };
   return element(
     'svg',
-    { xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox, ...style, ...label },
+    { xmlns: 'http://www.w3.org/2000/svg', ...size, viewBox, ...style, ...label },
     content.join('\n'),
   );
+}
+
+function expectScatter(data: readonly { readonly type?: string; readonly mode?: string }[]): void {
+  const other = data.find(({ type, mode }) => type !== 'scatter' || !mode);
+  if (other)
+    throw new BoundlabError({
+      where: 'figure',
+      problem: `an image needs traces with the type 'scatter' and a mode, but one has the type '${other.type}'`,
+      advice: "Draw level sets as points, with { type: 'scatter', mode: 'markers', marker: { size: 1.5 } }.",
+    });
+}
+
+function rejectSize({ width, height }: SvgSize): never {
+  throw new BoundlabError({
+    where: 'figure',
+    problem: `${width} by ${height} pixels leave no room for the plot next to its text`,
+    advice: 'Omit the height, or omit the title with { title: false }.',
+  });
+}
+
+/**
+ * Drops ticks until their labels do not overlap. On a log axis, powers of ten stay longest.
+ *
+ * @param room - The fraction of the axis that a label needs.
+ */
+function thinned(scale: Scale, axis: FigureAxis | undefined, room: (label: string) => number): Scale {
+  const { position, ticks } = scale;
+  // A label that is not a number cannot be inferred from its neighbors.
+  if (ticks.some(({ label }) => !/^[−\d]/.test(label))) return scale;
+  const fits = (some: Scale['ticks']): boolean =>
+    some
+      .slice(1)
+      .every(
+        ({ value, label }, i) =>
+          Math.abs(position(value) - position(some[i].value)) >= (room(label) + room(some[i].label)) / 2,
+      );
+  const powers = ticks.filter(({ value }) => Number.isInteger(Math.log10(Number(value))));
+  const candidates = axis?.type === 'log' && powers.length > 1 && !fits(ticks) ? powers : ticks;
+  const choices = candidates.map((_, skipped) => candidates.filter((_, i) => i % (skipped + 1) === 0));
+  return { position, ticks: choices.find(fits) ?? ticks.slice(0, 1) };
 }
 
 function scaleOf(axis: FigureAxis, values: readonly Coordinate[], margin: number): Scale {
@@ -138,8 +207,8 @@ function heading({ title }: Layout): string {
   const { subtitle } = title;
   const below = 26 + 21 * linesOf(title.text).length;
   return (
-    text(title.text, 18, 28, 16) +
-    (subtitle ? text(subtitle.text, 18, below, 12.5, { fill: subtitle.font?.color }) : '')
+    text(title.text, TITLE.left, 28, TITLE.size) +
+    (subtitle ? text(subtitle.text, TITLE.left, below, 12.5, { fill: subtitle.font?.color }) : '')
   );
 }
 
@@ -220,22 +289,23 @@ function decorations({ shapes = [], annotations = [], xaxis, yaxis }: Layout, pl
   return [...lines, ...labels].join('');
 }
 
-export const legendHeight = (traces: readonly Trace[], width: number): number =>
-  LEGEND.row * ((legendOf(traces, width).at(-1)?.row ?? -1) + 1);
-
-/** Arranges the entries of the legend in rows. */
-function legendOf(traces: readonly Trace[], width: number): { trace: Trace; x: number; row: number }[] {
-  const { left } = LEGEND;
+/** Arranges the entries of the legend in rows. A name that is too long for a row is wrapped. */
+function legendOf(traces: readonly Trace[], width: number) {
+  const { left, key, gap, row, line } = LEGEND;
   let x = left;
-  let row = 0;
-  return traces
-    .filter(({ showlegend }) => showlegend ?? true)
+  let y = 0;
+  let height = 0;
+  const keys = traces
+    .filter(({ name, showlegend }) => showlegend ?? Boolean(name))
     .map((trace) => {
-      const size = LEGEND.key + textWidth(trace.name, FONT) + LEGEND.gap;
-      if (x > left && x + size > width) [x, row] = [left, row + 1];
+      const name = wrapText(trace.name, width - left - key - 8, FONT);
+      const size = key + textWidth(name, FONT) + gap;
+      if (x > left && x + size > width) [x, y] = [left, height];
+      height = Math.max(height, y + row + line * (linesOf(name).length - 1));
       x += size;
-      return { trace, x: x - size, row };
+      return { trace: { ...trace, name }, x: x - size, y };
     });
+  return { keys, height };
 }
 
 function legendEntry(trace: Trace, x: number, y: number): string {

@@ -33,6 +33,18 @@ export const textWidth = (html: string, size: number): number =>
   size *
   maxOf(linesOf(html).map((line) => line.replace(new RegExp(TAG, 'g'), '').replace(/&\w+;/g, '&').length));
 
+/** Breaks a text between words, if one of its lines is wider than `width` pixels. */
+export function wrapText(html: string, width: number, size: number): string {
+  if (textWidth(html, size) <= width) return html;
+  const lines: string[] = [];
+  for (const word of html.split(/ |<br>/)) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines.join('<br>');
+}
+
 /** Writes a text whose first baseline is at y. */
 export function text(html: string, x: number, y: number, size: number, attributes: Attributes = {}): string {
   const lines = linesOf(html).map((line, i) => {

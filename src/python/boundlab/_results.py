@@ -39,30 +39,18 @@ class Report(_generated.Record, Tabular, Generic[Subject]):
     """The theorem that the result is about."""
     text: str
     """The report."""
-    latex: list[str]
-    """Its formulas in LaTeX."""
+    _markdown: str
 
     @classmethod
     def _from_response(cls, theorem: Subject, response: dict[str, Any], **others: Any) -> Self:
-        return cls._decode(response["data"], theorem=theorem, text=response["text"], latex=response["latex"], **others)
+        texts = {"text": response["text"], "_markdown": response["markdown"]}
+        return cls._decode(response["data"], theorem=theorem, **texts, **others)
 
     def __repr__(self) -> str:
         return self.text
 
-    @property
-    def _label(self) -> str:
-        return self.text.partition("  ")[0]
-
     def _repr_markdown_(self) -> str:
-        formulas = "".join(f"$${formula}$$\n\n" for formula in self.latex)
-        return f"**{self._label}**\n\n{formulas}```text\n{self.text}\n```"
-
-    def _repr_latex_(self) -> str:
-        return display_math([rf"\textbf{{{self._label}}}", *self.latex])
-
-
-def display_math(lines: list[str]) -> str:
-    return "$$\\begin{gathered}" + " \\\\ ".join(lines) + "\\end{gathered}$$"
+        return self._markdown
 
 
 @dataclass(frozen=True, eq=False, repr=False)
@@ -314,7 +302,7 @@ class Results(Tabular):
         self.curves = [_generated.CurveSummary._decode(curve) for curve in self.raw["curves"]]
         self.setting: list[str] = self.raw["setting"]
         self.figure = Figure(response["figure"], response["svg"])
-        self._html: str = response["html"]
+        self._markdown: str = response["markdown"]
 
     def _rows(self) -> list[Row]:
         return list(self.rows)
@@ -328,9 +316,9 @@ class Results(Tabular):
     def _ipython_display_(self) -> None:
         from IPython.display import display
 
-        display({"text/html": self._html, "text/plain": repr(self)}, raw=True)
+        display({"text/markdown": self._markdown, "text/plain": repr(self)}, raw=True)
         display(self.figure._repr_mimebundle_(), raw=True)
 
     def plot(self, ax: Axes | None = None, *, title: bool = True) -> Axes:
-        """Draw the figure with Matplotlib, and return the axes. ``title=False`` leaves the setting to your caption."""
-        return _plot.draw_figure(ax, self.figure, title)
+        """Draw the figure with Matplotlib, and return the axes. ``title=False`` omits the title and the caption."""
+        return _plot.draw_figure(ax, self.figure, title, self.raw.get("caption") or "; ".join(self.setting))

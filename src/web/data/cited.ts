@@ -5,9 +5,9 @@ import { citation } from '../../model/definitions/reference.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
 import { Typesetter } from '../../model/simulation/claimLatex.js';
 import type { Library } from '../../model/simulation/registry.js';
-import type { DisplayedClaim } from './displayedClaim.js';
-import type { SentencePart } from './sentence.js';
-import { descriptionOf } from './symbols.js';
+import type { DisplayedClaim } from '../../output/statement/displayedClaim.js';
+import type { SentencePart } from '../../output/statement/sentence.js';
+import { descriptionOf } from '../../output/statement/symbols.js';
 
 /** Returns a theorem environment with the hypotheses, the sources and an explanation of the remaining symbols. */
 export function citedLatex(

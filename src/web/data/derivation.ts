@@ -6,8 +6,8 @@
 import { escaped } from '../../common/escaped.js';
 import { mathml } from '../../common/mathml.js';
 import type { Claim } from '../../model/definitions/claim.js';
+import { prose } from '../../output/statement/prose.js';
 import { DERIVATIONS } from './derivations.generated.js';
-import { prose } from './prose.js';
 import { typesetText } from './typesetText.js';
 
 const REFERENCE = /(docs\/explanation\/[\w-]+\.md)#([\w-]*)/g;

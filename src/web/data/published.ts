@@ -3,8 +3,8 @@
 import type { Claim } from '../../model/definitions/claim.js';
 import { citation } from '../../model/definitions/reference.js';
 import type { Library } from '../../model/simulation/registry.js';
+import { prose } from '../../output/statement/prose.js';
 import type { Published } from './data.js';
-import { prose } from './prose.js';
 
 /**
  * Parses the summary of a false claim. 'folklore: small updates add up' has a quotation, and 'published: kingma2015'

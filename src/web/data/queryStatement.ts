@@ -3,18 +3,16 @@
 import { Typesetter } from '../../model/simulation/claimLatex.js';
 import { conditionsBeyondRanges } from '../../model/simulation/hypotheses.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { statedClaim } from '../../output/statement/statedClaim.js';
+import { descriptionOf } from '../../output/statement/symbols.js';
 import { citedLatex, symbolGlossary } from './cited.js';
-import { displayedClaim } from './displayedClaim.js';
-import { sentenceOf } from './sentence.js';
-import { descriptionOf, unexplained } from './symbols.js';
 import { typesetText } from './typesetText.js';
 
 /** Returns the LaTeX, and HTML that explains the symbols that the user did not introduce. */
 export function queryStatement({ theorem, library, id }: TheoremUnderTest): { latex: string; glossary: string } {
   const [claim] = theorem.claims;
-  const displayed = displayedClaim(theorem, claim);
-  const sentence = sentenceOf(theorem, claim, library);
-  const explained = unexplained(theorem, claim, displayed, sentence).filter((name) => descriptionOf(name, theorem));
+  const { sentence, displayed, explained: symbols } = statedClaim(theorem, claim, library);
+  const explained = symbols.filter((name) => descriptionOf(name, theorem));
   const typesetter = new Typesetter(theorem);
   const when = [
     ...displayed.when,

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { formulaText } from '../../../src/language/print/formula.js';
 import { on } from '../../../src/model/definitions/caseSpec.js';
 import { theorem } from '../../../src/model/reader/theorem.js';
-import { displayedClaim } from '../../../src/web/data/displayedClaim.js';
+import { displayedClaim } from '../../../src/output/statement/displayedClaim.js';
 import { check, own, parameters, value } from './linearAlgebraFixtures.js';
 
 describe('a formula of vectors and matrices', () => {

@@ -3,7 +3,7 @@ import katex from 'katex';
 import { describe, expect, it } from 'vitest';
 import { parseFormula } from '../../../src/language/check/formula.js';
 import { latexOf } from '../../../src/language/print/latex.js';
-import { displayedClaim } from '../../../src/web/data/displayedClaim.js';
+import { displayedClaim } from '../../../src/output/statement/displayedClaim.js';
 import { aboutData, aboutRun } from '../evaluate.js';
 import { toLatex } from '../toLatex.js';
 

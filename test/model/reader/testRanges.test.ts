@@ -11,7 +11,7 @@ import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.
 import { scenarioCombinations } from '../../../src/model/simulation/scenarioCombinations.js';
 import { statementOf } from '../../../src/model/simulation/statement.js';
 import { completeTestCase } from '../../../src/model/simulation/userTestCase.js';
-import { parameterLatex } from '../../../src/web/data/typeset.js';
+import { parameterLatex } from '../../../src/output/statement/typeset.js';
 
 const descent = (parameters: Rules, testRanges?: Rules): Theorem =>
   theorem({

@@ -3,7 +3,6 @@
  * symbol for a quantity observed in a run, such as `gap`.
  */
 
-import { mathml } from '../../common/mathml.js';
 import { freeSymbols, keysOfMeasure } from '../../language/ir/formula.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import type { Claim } from '../../model/definitions/claim.js';
@@ -11,7 +10,6 @@ import type { Theorem } from '../../model/definitions/theorem.js';
 import type { Requirement } from '../../model/problems/assumption.js';
 import { Typesetter } from '../../model/simulation/claimLatex.js';
 import { isOfFamily } from '../../model/simulation/hypotheses.js';
-import type { SymbolEntry } from './data.js';
 import type { DisplayedClaim } from './displayedClaim.js';
 import { prose } from './prose.js';
 import type { SentencePart } from './sentence.js';
@@ -45,25 +43,28 @@ export function unexplained(
     .sort((a, b) => rankOf(a) - rankOf(b));
 }
 
+interface ExplainedSymbol {
+  readonly symbol: string;
+  readonly description: string;
+  /** The LaTeX of its definition, formula or range, from the sign on. */
+  readonly meaning?: string;
+}
+
 /** Returns the description and the definition of each symbol. */
-export function symbolEntries(
+export function explainSymbols(
   names: readonly string[],
   theorem: Theorem,
   claim: Claim,
   { meaningOf }: DisplayedClaim,
-): SymbolEntry[] {
+): ExplainedSymbol[] {
   const typesetter = new Typesetter(theorem);
-  const entries = names.map((name): SymbolEntry => {
-    const meaning = meaningOf(name);
-    return {
-      symbol: name,
-      math: mathml(typesetter.symbol(name)),
-      description:
-        unlessName(descriptionOf(name, theorem), name) ||
-        describeConstant(name, [...theorem.assumptions, ...claim.assumes]),
-      meaning: meaning === undefined ? ruleMath(name, theorem, typesetter) : mathml(meaning),
-    };
-  });
+  const entries = names.map((name) => ({
+    symbol: name,
+    description:
+      unlessName(descriptionOf(name, theorem), name) ||
+      describeConstant(name, [...theorem.assumptions, ...claim.assumes]),
+    meaning: meaningOf(name) ?? ruleLatex(name, theorem, typesetter),
+  }));
   // The size of a data set needs no explanation.
   return entries.filter(({ description, meaning }) => description || meaning || theorem.kind !== 'data');
 }
@@ -91,10 +92,10 @@ function describeConstant(name: string, assumed: readonly Requirement[]): string
 }
 
 /** Typesets the formula or the range of a parameter. */
-function ruleMath(name: string, { parameters }: Theorem, typesetter: Typesetter): string | undefined {
+function ruleLatex(name: string, { parameters }: Theorem, typesetter: Typesetter): string | undefined {
   const rule = parameters[name];
   if (!rule) return undefined;
   const symbol = typesetter.symbol(name);
   const text = parameterLatex(symbol, rule, typesetter.formula);
-  return mathml(text.startsWith(symbol) ? text.slice(symbol.length) : text);
+  return text.startsWith(symbol) ? text.slice(symbol.length) : text;
 }

@@ -30,6 +30,8 @@ export interface SentencePart {
   readonly text: string;
   /** The name under which an ablation removes this piece, such as 'pl', 'h' or 'exact line search'. */
   readonly drops?: string;
+  /** For a line of the update rule: its LaTeX. */
+  readonly ruleLine?: string;
 }
 
 /**
@@ -211,7 +213,7 @@ function methodParts(theorem: Theorem, claim: Claim, typesetter: Typesetter): Se
   const between = configured.method.checked?.statements.some(({ kind }) => kind === 'repeat') ? '; ' : ', ';
   return [
     ...joined(
-      lines.map((line) => [{ text: `$${line}$` }]),
+      lines.map((line) => [{ text: `$${line}$`, ruleLine: line }]),
       between,
       between,
     ),

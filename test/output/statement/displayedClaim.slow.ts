@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { displayedClaim } from '../../../src/web/data/displayedClaim.js';
-import { sentenceOf } from '../../../src/web/data/sentence.js';
+import { displayedClaim } from '../../../src/output/statement/displayedClaim.js';
+import { sentenceOf } from '../../../src/output/statement/sentence.js';
 import { library } from '../../support/library.js';
 
 /** Every claim of the handbook. */

@@ -1,5 +1,5 @@
 /**
- * Typesets a claim for the report. A measure is a symbol for a quantity observed in a run, such as `gap` for f(x_k) -
+ * Typesets a claim. A measure is a symbol for a quantity observed in a run, such as `gap` for f(x_k) -
  * f*. Each measure is replaced by its formula, and so is a defined symbol that is used only once.
  */
 

@@ -1,0 +1,63 @@
+/** Writes a selected theorem, a verdict and an answer as Markdown, for the notebooks of both languages. */
+
+import type { AskResult } from '../../api/ask.js';
+import { resolveWithCell } from '../../api/experiments/cells.js';
+import { withClaimOfCell } from '../../api/experiments/curves.js';
+import { explainSolverFault } from '../../api/experiments/objection.js';
+import type { TheoremInput } from '../../api/handbook.js';
+import { originalOf, type ParameterValues } from '../../api/theoremAt.js';
+import type { Verdict } from '../../engines/testing/verdict.js';
+import type { Theorem } from '../../model/definitions/theorem.js';
+import { Typesetter } from '../../model/simulation/claimLatex.js';
+import { displayedClaim } from '../statement/displayedClaim.js';
+import {
+  codeBlock,
+  folded,
+  paragraphs,
+  plain,
+  type Stated,
+  statementMarkdown,
+  theoremMarkdown,
+} from '../statement/markdown.js';
+import { explainFindings, headline } from './explain.js';
+
+/** States a theorem, or only the claim of its cell of the survey, with the values that `at` has set. */
+export function selectionMarkdown(input: TheoremInput, values: ParameterValues = {}): string {
+  const loaded = resolveWithCell(input);
+  const { claim } = withClaimOfCell({ loaded, name: loaded.id, values: {}, named: [] });
+  const chosen = Object.entries(values).map(([name, value]) => `${name} = ${[value].flat().join(', ')}`);
+  return paragraphs([theoremMarkdown(loaded, { claim }), chosen.length > 0 && plain(`Set: ${chosen.join('; ')}.`)]);
+}
+
+/**
+ * Writes the verdict, the theorem, and the evidence or the counterexample. The theorem is folded if only its method was
+ * replaced.
+ *
+ * @param stated - Missing for a verdict that was read from a file.
+ */
+export function verdictMarkdown(verdict: Verdict, stated?: Stated): string {
+  const { label, warning, remark } = headline(verdict);
+  const { counterexample, title, reading } = verdict;
+  const claim = counterexample && stated?.theorem.claims[counterexample.claim];
+  const statement = stated ? statementMarkdown(stated, { claim }) : codeBlock(reading.join('\n'));
+  const fault = stated && explainSolverFault(stated.theorem, counterexample);
+  const findings = explainFindings(verdict);
+  return paragraphs([
+    `**${label}${warning ? `, ${warning}` : ''}:** ${plain(title)}${remark ? ` (${plain(remark)})` : ''}`,
+    fault && plain(`Note: ${fault}.`),
+    stated && originalOf(stated.theorem) ? folded('Theorem', statement) : statement,
+    findings && codeBlock(findings),
+  ]);
+}
+
+/** Typesets the formulas that `ask` found: the best parameters, and the claim with its bound. */
+export function answerFormulas(theorem: Theorem, { claim, bound, formulas = {}, symbols = {} }: AskResult): string[] {
+  const typesetter = new Typesetter(theorem);
+  const settings = Object.entries(formulas).map(
+    ([name, text]) => `$$${typesetter.symbol(name)} = ${typesetter.formula(theorem.parse(text))}$$`,
+  );
+  if (bound === undefined) return settings;
+  const right = theorem.parse(bound, Object.keys(symbols));
+  const { latex, when } = displayedClaim(theorem, { ...theorem.claims[claim], right });
+  return [...settings, `$$${latex}${when.length > 0 ? ` \\quad \\text{if } ${when.join(',\\ ')}` : ''}$$`];
+}
