@@ -1,7 +1,8 @@
 /**
- * Converts the figures of a notebook to small PNG images. Jupyter hides SVG in a notebook that it does not trust, such as
- * any in a new clone, and Plotly's JSON would take thousands of lines.
+ * Converts the figures of a notebook to small PNG images. Jupyter hides SVG in a notebook that it does not trust, such
+ * as any in a new clone, and Plotly's JSON would take thousands of lines.
  */
+import { createHash } from 'node:crypto';
 import { crc32, deflateSync } from 'node:zlib';
 import { Resvg } from '@resvg/resvg-js';
 
@@ -16,7 +17,8 @@ const INDEXED = [8, 3, 0, 0, 0];
 export function withStoredImage(output) {
   const { 'image/svg+xml': svg, 'application/vnd.plotly.v1+json': _plotly, ...data } = output.data ?? {};
   if (!svg) return output;
-  const image = new Resvg([svg].flat().join(''), {
+  const markup = [svg].flat().join('');
+  const image = new Resvg(markup, {
     background: 'white',
     font: { defaultFontFamily: 'DejaVu Sans' },
     fitTo: { mode: 'zoom', value: RESOLUTION },
@@ -24,7 +26,11 @@ export function withStoredImage(output) {
   return {
     ...output,
     data: { ...data, 'image/png': indexedPng(image).toString('base64') },
-    metadata: { 'image/png': { width: Math.round(image.width / RESOLUTION) } },
+    metadata: {
+      'image/png': { width: Math.round(image.width / RESOLUTION) },
+      // The pixels depend on the fonts of the machine, so a test compares this to find an outdated image.
+      svgHash: createHash('sha256').update(markup).digest('hex').slice(0, 16),
+    },
   };
 }
 

@@ -1,6 +1,7 @@
 /** Tests problems with their noise, and the comparison of methods on them. */
 import { describe, expect, it } from 'vitest';
 import { check, type Loss, loadTheorem, Problem, type Results, reproduce, run } from '../../src/index.js';
+import { resultsMarkdown } from '../../src/output/format/results.js';
 import { resultsFigure } from '../../src/output/plots/results.js';
 
 const gd = loadTheorem('gd/convex-last-iterate-exact');
@@ -170,11 +171,11 @@ describe('run', () => {
   };
 
   it('gives all methods one noise and one measure at every iteration, and states them', () => {
-    const { rows, curves, figure } = run(three, noisy);
+    const { rows, curves, caption } = run(three, noisy);
     expect(rows.map(({ noise, measure }) => [noise, measure])).toEqual(
       new Array(93).fill(['random signs with variance 0.25', 'meanGradSquared']),
     );
-    expect(figure.layout.title?.subtitle?.text).toContain('variance 0.25');
+    expect(caption).toContain('variance 0.25');
     expect(curves[2]).toMatchObject({ status: 'no bound', note: expect.stringContaining('instead') });
   });
 
@@ -249,10 +250,10 @@ describe('run', () => {
 
   it('shades only the upper half of an interval that includes 0 on a log axis', () => {
     const results = run({ SGD: sgd }, { ...noisy, runs: 2, measure: '|∇f(x)|^2' });
-    const figure = resultsFigure(results, { width: 1400 });
+    const figure = resultsFigure(results);
     const wide = results.rows.find(({ low }) => low! < 0)!;
     expect(figure.data[0]).toMatchObject({ name: 'SGD: low', y: expect.arrayContaining([wide.value]) });
-    expect(figure.layout.title?.subtitle?.text).toContain('upper half');
+    expect(resultsMarkdown(results)).toContain('upper half');
   });
 
   it('draws no band above a curve that falls below the axis', () => {

@@ -229,7 +229,7 @@ describe('a method without a theorem', () => {
   it('calls a run diverged', () => {
     const results = run(method('x+ = x - eta*∇f(x)').at({ eta: ['1/L', 25] }), { on, steps: 100 });
     expect(statuses(results)).toEqual(['measured', 'diverged']);
-    expect(results.figure.layout.title?.subtitle?.text).toMatch(/^η = 25: diverged[^<]*$/);
+    expect(results.caption).toMatch(/^eta = 25: diverged/);
   });
 
   it('gives g(x) in a rule the noise of the problem', () => {

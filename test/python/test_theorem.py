@@ -2,7 +2,6 @@
 
 import csv
 import dataclasses
-import html
 import json
 import math
 import pickle
@@ -135,12 +134,12 @@ def test_result_can_be_shown_tabulated_plotted_and_saved(results, name, monkeypa
         shown = []
         monkeypatch.setattr("IPython.display.display", lambda bundle, raw: shown.append(bundle))
         result._ipython_display_()
-        assert result.curves[0].claim in html.unescape(shown[0]["text/html"])
+        assert r"f^\star" in shown[0]["text/markdown"] and result.curves[0].status in shown[0]["text/markdown"]
         assert list(shown[1]) == ["application/vnd.plotly.v1+json", "image/svg+xml"]
     elif hasattr(result, "_repr_html_"):
         assert "<table>" in result._repr_html_()
     else:
-        assert r"f^\star" in result._repr_latex_()
+        assert r"f^\star" in result._repr_markdown_()
     result.to_csv("table.csv")
     with open("table.csv", encoding="utf-8") as file:
         header, *rows = csv.reader(file)

@@ -33,10 +33,12 @@ it.each(oneIn(4, cases, ([name]) => name))('recomputes one case of %s', (name, e
   expect(row, UPDATE).toMatchObject(row.step ? { ...planned, measured, loss } : planned);
 });
 
-it('draws the stored table in the figure and in the notebook', () => {
+it('draws the stored table in the figure and in the notebook', async () => {
   expect(read('docs/network.svg'), UPDATE).toBe(networkSvg(stored));
   const { cells } = JSON.parse(read('notebooks/bounds-on-a-network.ipynb'));
-  expect(cells[1].outputs[0].data['image/svg+xml'].join('')).toBe(networkSvg(stored));
+  const { withStoredImage } = await import(new URL('../../scripts/test/notebookImages.mjs', import.meta.url).href);
+  const { metadata } = withStoredImage({ data: { 'image/svg+xml': networkSvg(stored) } });
+  expect(cells[1].outputs[0].metadata).toEqual(metadata);
 });
 
 it('supports the numbers in the README', () => {

@@ -1,9 +1,9 @@
 /** Tests the script that executes notebooks and exports them as HTML. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { IS_POSIX } from '../support/platform.js';
 
@@ -49,6 +49,14 @@ describe.runIf(jupyter)('npm run test:external -- notebooks', () => {
     const { status, stdout } = execute(code("const k: number = 'three';"));
     expect(stdout).toMatch(/FAILED .*\n {2}cell 1: .*'string' is not assignable to type 'number'/);
     expect(status).toBe(1);
+  });
+
+  it('finds the variable of an earlier cell in a shorthand property', { timeout: 120_000 }, () => {
+    const first = code("import 'boundlab/notebook';\nconst steps = 100;");
+    const second = { ...code("if ({ steps }.steps !== 100) throw new Error('no steps');"), id: 'second' };
+    // A notebook finds boundlab in the node_modules above its folder.
+    symlinkSync(resolve('node_modules'), join(folder, 'node_modules'), 'junction');
+    expect(execute(first, second)).toMatchObject({ status: 0 });
   });
 
   it('installs a kernel that Jupyter finds', () => {

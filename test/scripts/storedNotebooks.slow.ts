@@ -1,4 +1,6 @@
-/** Tests that no notebook shows a failed verdict that its text does not expect. */
+/**
+ * Tests the stored outputs of the notebooks. It is not in `npm test`, since Jupyter saves every edit to these files.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
@@ -11,11 +13,8 @@ it.each(notebooks)('finds no surprise in the stored outputs of %s', (file) => {
   expect(cellErrors(JSON.parse(readFileSync(`notebooks/${file}`, 'utf8')))).toEqual([]);
 });
 
-it.each([
-  [{ data: { 'image/svg+xml': ['<text>violated; n = 1</text>'] } }, [], 1],
-  [{ text: ['INCONCLUSIVE  mine'] }, [], 1],
-  [{ text: ['HOLDS  mine'] }, ['expects-violated'], 1],
-  [{ text: ['VIOLATED  mine'] }, ['expects-violated'], 0],
-])('judges the output %j with the tags %j', (output, tags, count) => {
-  expect(cellErrors({ cells: [{ outputs: [output], metadata: { tags } }] })).toHaveLength(count);
+it.each(notebooks)('stores every figure of %s as a PNG, which an untrusted notebook shows too', (file) => {
+  expect(
+    readFileSync(`notebooks/${file}`, 'utf8').match(/"(image\/svg\+xml|application\/vnd\.plotly.*?)"/g),
+  ).toBeNull();
 });

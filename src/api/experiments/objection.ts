@@ -29,7 +29,7 @@ export function findObjection(
   if (violated)
     return {
       status: 'violated',
-      reason: `the quick check refutes ${violated.statement} on another problem, which check shows`,
+      reason: `the quick check refutes ${violated.statement} on another problem`,
       counterexample,
     };
   if (order?.status === 'grows')

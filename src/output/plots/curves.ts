@@ -71,7 +71,7 @@ export function curvesFigure(plot: CurvesPlot, theme: Theme, height?: number): F
   const xs = curves.flatMap(({ points }) => points.map(({ x }) => x));
   const xRange = paddedRange(xs, logX, 0.03) ?? [0, 1];
   const yRange = paddedRange(plot.visible, logY, 0.06) ?? [0, 1];
-  const floor = logY ? 10 ** yRange[0] : -Infinity;
+  const floor = logY ? 10 ** yRange[0] : undefined;
   const layout = frame(
     theme,
     { title: title && typeset(title) },
@@ -118,9 +118,12 @@ function traceOf(curve: Curve, logY: boolean): Trace {
 }
 
 /** Shades the intervals of a curve. On a logarithmic axis, one that includes 0 ends at the `floor`. */
-function bandOf(curve: Curve, floor: number): Trace[] {
+function bandOf(curve: Curve, floor: number | undefined): Trace[] {
   const { color, group = curve.label, points } = curve;
-  const banded = points.filter(({ low, high }) => typeof low === 'number' && (high ?? -Infinity) > floor);
+  const isDrawable = (y: number): boolean => floor === undefined || y > 0;
+  const banded = points.filter(
+    ({ low, high }) => typeof low === 'number' && typeof high === 'number' && isDrawable(high),
+  );
   if (banded.length === 0) return [];
   const edge = (name: string, y: number[]): Trace => ({
     type: 'scatter',
@@ -133,7 +136,7 @@ function bandOf(curve: Curve, floor: number): Trace[] {
     showlegend: false,
     ...groupOf(curve),
   });
-  const lows = banded.map(({ low }) => Math.max(low!, floor));
+  const lows = banded.map(({ low, high }) => (isDrawable(low!) ? low! : Math.min(floor!, high!)));
   const highs = banded.map(({ high }) => high!);
   return [edge('low', lows), { ...edge('high', highs), fill: 'tonexty', fillcolor: translucent(color, 0.2) }];
 }

@@ -72,6 +72,8 @@ function claimMarkdown(stated: Stated, claim: Claim, showsRule: (rule: string) =
   const parts = statedClaim(theorem, claim, library);
   const { sentence, displayed, explained } = parts;
   const rule = ruleOf(parts);
+  // An asymptotic claim has a constant that its author did not write.
+  const order = theorem.asymptoticClaims.find((other) => other.claim === claim);
   const typesetter = new Typesetter(theorem);
   const symbols = explainSymbols(explained, theorem, claim, displayed).flatMap(({ symbol, description, meaning }) => {
     const latex = [typesetter.symbol(symbol), meaning?.trim()].filter(Boolean).join(' ');
@@ -84,9 +86,9 @@ function claimMarkdown(stated: Stated, claim: Claim, showsRule: (rule: string) =
   return paragraphs([
     claim.expected === 'violated' && '**This claim is known to be false.**',
     sentenceMarkdown(theorem, parts, rule && showsRule(rule) ? rule : undefined),
-    `$$${displayed.latex}$$`,
+    order ? codeBlock(order.text) : `$$${displayed.latex}$$`,
     conditions.length > 0 && `for ${listed(conditions)}.`,
-    glossary.length > 0 && `Symbols: ${glossary.join('; ')}.`,
+    !order && glossary.length > 0 && `Symbols: ${glossary.join('; ')}.`,
     sourceMarkdown(stated, claim),
   ]);
 }
@@ -100,17 +102,16 @@ interface StatementOptions {
 
 /** States the assumptions in words, the update rule, the bound with its conditions and symbols, and the source. */
 export function statementMarkdown(stated: Stated, { claim, foldsRule = false }: StatementOptions = {}): string {
-  const { claims, asymptoticClaims, method } = stated.theorem;
+  const { asymptoticClaims, method } = stated.theorem;
+  const claims = [...stated.theorem.claims, ...asymptoticClaims.map((order) => order.claim)];
   const first = claim ?? claims.find(({ expected }) => expected === 'holds') ?? claims.at(0);
   const others = claim ? [] : claims.filter((other) => other !== first);
   const rules: string[] = [];
   // A later claim repeats the rule only if it needs further variables of the method.
   const showsRule = (rule: string): boolean => !rules.includes(rule) && rules.push(rule) > Number(foldsRule);
-  const orders = claim ? [] : asymptoticClaims.map(({ text }) => text);
   const further = (): string => others.map((other) => claimMarkdown(stated, other, showsRule)).join('\n\n---\n\n');
   return paragraphs([
     first && claimMarkdown(stated, first, showsRule),
-    orders.length > 0 && codeBlock(orders.join('\n')),
     foldsRule && !method?.external && rules.length > 0 && folded('Update rule', rules[0]),
     others.length > 0 && folded(others.length > 1 ? `${others.length} further claims` : 'A further claim', further()),
   ]);

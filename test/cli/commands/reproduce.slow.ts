@@ -52,15 +52,9 @@ it.each(['svg', 'html'])('writes a figure as %s', async (extension) => {
   const ended = await boundlab(['reproduce', NESTEROV, ...flags], folder);
   const [{ points }] = jsonLines<Reproduction>(ended);
   const figure = readFileSync(join(folder, `rate.${extension}`), 'utf8');
-  for (const text of [
-    'Result: same rate',
-    'measured (slope −1.95)',
-    'without momentum (slope −1.00)',
-    'Problem: ',
-    'Noise: none',
-    'Steps: ',
-  ])
+  for (const text of ['measured (slope −1.95)', 'bound (slope −1.99)', 'without momentum (slope −1.00)'])
     expect(figure.includes(text), text).toBe(true);
+  for (const text of ['Result: ', 'Problem: ', 'stopped at k']) expect(figure.includes(text), text).toBe(false);
   if (extension === 'html') return;
   // One more circle is in the legend.
   expect(figure.match(/<circle/g)).toHaveLength(points.length + 1);

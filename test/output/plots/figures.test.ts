@@ -5,8 +5,10 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
 import { tabulate } from '../../../src/engines/reproduce/resultTable.js';
-import { Problem, run } from '../../../src/index.js';
+import { Problem, reproduce, run } from '../../../src/index.js';
+import { resultsMarkdown } from '../../../src/output/format/results.js';
 import type { Trace } from '../../../src/output/plots/figure.js';
+import { textWidth } from '../../../src/output/plots/svgText.js';
 import { themeOf } from '../../../src/output/plots/theme.js';
 import { type Figure, resultsFigure, toSvg, verdictFigure, worstCaseFigure } from '../../../src/plots.js';
 
@@ -90,12 +92,20 @@ describe('resultsFigure', () => {
     expect([xaxis?.type, yaxis?.type]).toEqual([undefined, 'log']);
   });
 
-  it('says where a test case breaks the bound', () => {
+  it('leaves it to the text to say where a test case breaks the bound', () => {
     const instance = { objective: { scenario: 'convex/huber', instance: { L: 1, kink: 4, start: 1 } } };
     const { plots } = simulateTestCase(GD, { instance, set: { h: 2 }, steps: 3, ignoreAssumptions: true }, undefined, {
       plot: true,
     });
-    expect(resultsFigure(plots![0]).layout.title?.subtitle?.text).toContain('the claim fails at k = 1');
+    expect(resultsFigure(plots![0]).layout.title?.subtitle).toBeUndefined();
+    expect(resultsMarkdown(plots![0])).toContain('the claim fails at k = 1');
+  });
+
+  it.each([
+    ['momentum/nesterov-convex', ['measured', 'bound', 'without momentum', 'initial value']],
+    ['gd/pl-linear', ['measured', 'bound', 'initial value']],
+  ] as const)('draws at most one comparison for %s', (id, names) => {
+    expect(reproduce(id).figure.data.map(({ name }) => name.replace(/ \(.*/, ''))).toEqual(names);
   });
 
   it('draws each bound dashed, in the color of its curve', () => {
@@ -147,6 +157,40 @@ describe('verdictFigure', () => {
 });
 
 describe('toSvg', () => {
+  const name = 'A method with a name that is much too long for one column of a paper';
+  const wordy: Figure = {
+    data: [{ type: 'scatter', mode: 'lines', name, x: [1, 1e5], y: [1, 2] }],
+    layout: { title: { text: `Title: ${name}` }, xaxis: { tickvals: [1e4, 2e4, 3e4, 4e4, 5e4, 6e4, 7e4, 8e4, 9e4] } },
+  };
+
+  it('keeps all text inside one column of a paper, without overlaps in a line', () => {
+    const svg = toSvg(wordy, { width: 330 });
+    const width = Number(/viewBox="0 0 (\S+)/.exec(svg)![1]);
+    const ends = new Map<string, number>();
+    const texts = [...svg.matchAll(/<text x="(\S+)" y="(\S+)" font-size="(\S+)"([^>]*)>([^<]+)/g)];
+    expect(texts.length).toBeGreaterThan(8);
+    for (const [, x, y, size, attributes, text] of texts) {
+      const length = textWidth(text, Number(size));
+      const start = Number(x) - length * (attributes.includes('middle') ? 0.5 : Number(attributes.includes('end')));
+      expect(start, text).toBeGreaterThanOrEqual(ends.get(y) ?? 0);
+      expect(start + length, text).toBeLessThanOrEqual(width);
+      ends.set(y, start + length);
+    }
+  });
+
+  it('omits the title and its room on request', () => {
+    const titled = toSvg(wordy, { width: 330 });
+    const untitled = toSvg(wordy, { width: 330, title: false });
+    const height = (svg: string): number => Number(/height="(\d+)"/.exec(svg)![1]);
+    expect([titled, untitled].map((svg) => svg.includes('>Title:'))).toEqual([true, false]);
+    expect(height(untitled)).toBeLessThan(height(titled) - 30);
+  });
+
+  it('refuses a size without room for the plot, and a trace that it cannot draw', () => {
+    expect(() => toSvg(wordy, { width: 330, height: 150 })).toThrow('leave no room for the plot');
+    expect(() => toSvg({ data: [{ type: 'contour' } as never], layout: {} })).toThrow('Draw level sets as points');
+  });
+
   it('writes only finite coordinates, for any table', () => {
     const anyFigure = anyTable.map((table) => resultsFigure(table));
     fc.assert(
