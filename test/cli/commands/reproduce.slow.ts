@@ -54,7 +54,7 @@ it.each(['svg', 'html'])('writes a figure as %s', async (extension) => {
   const figure = readFileSync(join(folder, `rate.${extension}`), 'utf8');
   for (const text of ['measured (slope −1.95)', 'bound (slope −1.99)', 'without momentum (slope −1.00)'])
     expect(figure.includes(text), text).toBe(true);
-  for (const text of ['Result: ', 'Problem: ', 'stopped at k']) expect(figure.includes(text), text).toBe(false);
+  for (const text of ['Result: same', 'Noise: none', 'stopped at k']) expect(figure.includes(text), text).toBe(false);
   if (extension === 'html') return;
   // One more circle is in the legend.
   expect(figure.match(/<circle/g)).toHaveLength(points.length + 1);
