@@ -14,7 +14,7 @@ interface Options extends AnalyzeOptions {
   readonly quiet?: boolean;
 }
 
-export function analyze([path]: string[], options: Options): number {
+export async function analyze([path]: string[], options: Options): Promise<number> {
   const { plot, json, target, seed, all } = options;
   const format = plot === undefined ? undefined : plotFormat(plot);
   const result = analyzeData(readDataFile(path), { ...dataOptions(options), target, seed, all }, dataProgress(options));
