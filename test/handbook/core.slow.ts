@@ -162,6 +162,6 @@ describe.each(withMethod)('%s', (id) => {
       ];
       const runner = new TestRunner(underTest, 1, EFFORT);
       for (const claim of claims.filter(({ expected }) => expected === 'holds'))
-        expect(testClaim(runner, claim, pool).verdict, `Find the cause on ${setting.name}.`).not.toBe('violated');
+        expect(testClaim(runner, claim, pool).outcome, `Find the cause on ${setting.name}.`).not.toBe('violated');
     });
 });

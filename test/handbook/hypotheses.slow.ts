@@ -9,7 +9,7 @@ import { endValue, numberOf, ruleOf, tableOf } from '../../src/model/definitions
 import type { ParameterRule, Theorem } from '../../src/model/definitions/theorem.js';
 import { theorem as parseTheorem, specOf } from '../../src/model/reader/theorem.js';
 import { effortOf } from '../../src/model/simulation/effort.js';
-import { drawTestCase, NeverFits } from '../../src/model/simulation/generateTestCase.js';
+import { AttemptsExhausted, drawTestCase } from '../../src/model/simulation/generateTestCase.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/prepareTestCase.js';
 import { scenarioCombinations } from '../../src/model/simulation/scenarioCombinations.js';
 import { type LabeledTestCase, TestRunner } from '../../src/model/simulation/testRunner.js';
@@ -120,7 +120,7 @@ function drawCases(underTest: TheoremUnderTest): LabeledTestCase[] {
           origin: 'drawn',
         };
       } catch (error) {
-        if (!(error instanceof NeverFits) || offset + 1 >= all.length) throw error;
+        if (!(error instanceof AttemptsExhausted) || offset + 1 >= all.length) throw error;
       }
     }
   });
@@ -134,7 +134,7 @@ function violatedClaims(id: string, theorem: Theorem, testRanges: Record<string,
   const pool = drawCases(underTest);
   const runner = new TestRunner(underTest, 1, EFFORT);
   return underTest.theorem.claims.flatMap((claim, index) =>
-    claim.expected === 'holds' && testClaim(runner, claim, pool).verdict === 'violated' ? [index] : [],
+    claim.expected === 'holds' && testClaim(runner, claim, pool).outcome === 'violated' ? [index] : [],
   );
 }
 

@@ -114,11 +114,10 @@ describe('a generalization gap whose values spread far more than its bound', () 
   };
 
   it('is discarded if only the cutoff of its lowest values raises the mean above the bound', () => {
-    expect(resultFor('2*eta*G^2*k/n')).toMatchObject({ verdict: 'inconclusive', isUnresolved: true });
-    expect(resultFor('2*eta*G^2*k/n').hasExcess).toBeFalsy();
+    expect(resultFor('2*eta*G^2*k/n').outcome).toBe('imprecise');
   });
 
   it('keeps the excess over a false bound', () => {
-    expect(resultFor('0.9*eta*G^2*k/n').hasExcess).toBe(true);
+    expect(resultFor('0.9*eta*G^2*k/n').outcome).toBe('excess');
   });
 });

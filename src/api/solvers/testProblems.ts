@@ -9,7 +9,7 @@ import { iterationText } from '../../language/print/notation.js';
 import { checkHypotheses, sample } from '../../model/problems/generators.js';
 import { determinedParameters } from '../../model/simulation/bindParameters.js';
 import { inEngineSymbols } from '../../model/simulation/describe.js';
-import { AS_GIVEN, drawTestCase, NeverFits } from '../../model/simulation/generateTestCase.js';
+import { AS_GIVEN, AttemptsExhausted, drawTestCase } from '../../model/simulation/generateTestCase.js';
 import {
   type NamedInstance,
   resolveDeclaredCase,
@@ -261,7 +261,7 @@ function rejectUnfit(underTest: TheoremUnderTest, build: () => TestCase): TestCa
   try {
     return build();
   } catch (error) {
-    if (error instanceof NeverFits)
+    if (error instanceof AttemptsExhausted)
       throw new InstanceError({ where: `theorem ${underTest.id}`, problem: error.problem });
     throw error;
   }

@@ -8,8 +8,8 @@ import { effortOf } from '../../model/simulation/effort.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { drawPool } from '../../model/simulation/testCasePool.js';
 import { type LabeledTestCase, TestRunner } from '../../model/simulation/testRunner.js';
-import type { ClaimResult, Violation } from '../testing/claimResult.js';
-import { hasHeavyTail, MIN_RESOLVED_FRACTION } from '../testing/sampled.js';
+import { type ClaimOutcome, type ClaimResult, lacksRuns, lacksTestCase } from '../testing/claimResult.js';
+import { MIN_RESOLVED_FRACTION } from '../testing/sampled.js';
 import { testClaim, testExactMeans } from '../testing/testClaim.js';
 import { hasContradiction, isProved, type ProofStage, proofStage } from './proofStage.js';
 
@@ -28,9 +28,12 @@ const MIN_UNDECIDED_DRAWS = 30;
 
 type DrawResult = ClaimResult & { readonly claim: number };
 
+/** The outcome with which a claim fails a property, and the index of the claim. */
+export type FailedClaim = ClaimOutcome & { readonly claim: number };
+
 /** The tests of the claims that should hold, with the counts of their decided and undecided draws. */
 export class DrawTests {
-  private readonly counts = new Map<number, { decided: number; undecided: number; unmet: number }>();
+  private readonly counts = new Map<number, { decided: number; undecided: number; inapplicable: number }>();
   /** The claims that pass by their proofs, since too few draws decide them. */
   private readonly settled = new Set<number>();
   private readonly exactMeans = new Map<number, ReturnType<typeof testExactMeans>>();
@@ -42,6 +45,7 @@ export class DrawTests {
     private readonly warn: (message: string) => void,
   ) {}
 
+  /** Tests each claim on one test case, within the budget of a draw. */
   test(entry: LabeledTestCase): DrawResult[] {
     const { underTest, seed } = this;
     const effort = effortOf({});
@@ -53,7 +57,8 @@ export class DrawTests {
       mapWithinBudget(claims, ([index, claim]) => {
         const first = testClaim(shortRunner, claim, [entry]);
         const runs = first.sampled?.runs ?? 0;
-        const needsMoreRuns = runs >= RUNS && !first.violation && (first.hasExcess || first.sampled?.isSuspect);
+        const needsMoreRuns =
+          runs >= RUNS && !first.violation && (first.outcome === 'excess' || first.sampled?.isSuspect);
         const second = needsMoreRuns ? testClaim(longRunner, claim, [entry]) : first;
         // The budget may end the second sample early, which must not hide an excess.
         const result = (second.sampled?.runs ?? 0) > runs ? second : first;
@@ -66,12 +71,12 @@ export class DrawTests {
    * Counts the results of a draw. Returns an unproved claim of which too few draws were decided, or whose heavy tail
    * exact expectations do not excuse, if there is one.
    */
-  count(results: readonly DrawResult[]): { claim: number; reason?: string; violation?: Violation } | undefined {
+  count(results: readonly DrawResult[]): FailedClaim | undefined {
     for (const result of results.filter(({ claim }) => !this.settled.has(claim))) {
-      const { claim, isUnresolved } = result;
-      if (hasHeavyTail(result) && !this.hasProof(claim)) {
+      const { claim, outcome } = result;
+      if (outcome === 'heavy tail' && !this.hasProof(claim)) {
         const { direct, isSupported } = this.exactMeansOf(claim);
-        if (!isSupported) return { claim, reason: result.reason, violation: direct?.violation };
+        if (!isSupported) return direct?.outcome === 'violated' ? { ...direct, claim } : result;
       }
       const reason = this.whyGivenUp(result);
       if (reason === undefined) continue;
@@ -80,7 +85,7 @@ export class DrawTests {
         this.warn(`only the proof supports claim ${claim}; ${reason}`);
       }
       // A false condition costs no sample, so fast-check's own limit on discarded draws suffices for it.
-      else if (isUnresolved) return { claim, reason };
+      else if (lacksRuns(result)) return { claim, outcome: 'imprecise', reason };
     }
     return undefined;
   }
@@ -88,7 +93,7 @@ export class DrawTests {
   /** Tests whether a draw counts as a run. Otherwise it is discarded. */
   isDecided(results: readonly DrawResult[]): boolean {
     const open = results.filter(({ claim }) => !this.settled.has(claim));
-    return open.length === 0 || open.some(({ verdict }) => verdict === 'holds');
+    return open.length === 0 || open.some(({ outcome }) => outcome === 'holds');
   }
 
   reset(): void {
@@ -96,16 +101,17 @@ export class DrawTests {
     this.settled.clear();
   }
 
-  private whyGivenUp({ claim, verdict, isUnresolved, unmet, reason }: DrawResult): string | undefined {
-    const counts = this.counts.get(claim) ?? { decided: 0, undecided: 0, unmet: 0 };
+  private whyGivenUp(result: DrawResult): string | undefined {
+    const { claim, outcome, reason } = result;
+    const counts = this.counts.get(claim) ?? { decided: 0, undecided: 0, inapplicable: 0 };
     this.counts.set(claim, counts);
-    if (verdict === 'holds') {
+    if (outcome === 'holds') {
       counts.decided++;
       return undefined;
     }
-    counts[isUnresolved && !unmet ? 'undecided' : 'unmet']++;
+    counts[lacksRuns(result) && !lacksTestCase(result) ? 'undecided' : 'inapplicable']++;
     // As in `check`, one decided draw excuses all those with a false condition or a negligible measure.
-    const undecided = counts.undecided + (counts.decided === 0 ? counts.unmet : 0);
+    const undecided = counts.undecided + (counts.decided === 0 ? counts.inapplicable : 0);
     const total = counts.decided + undecided;
     if (undecided < MIN_UNDECIDED_DRAWS || counts.decided >= MIN_RESOLVED_FRACTION * total) return undefined;
     return `${undecided} of ${total} draws were undecided; in the last, ${reason}`;

@@ -35,13 +35,13 @@ export function testOnRandomProblems(
   const holds = (testCase: TestCase): boolean => {
     const test = () => tests.test({ testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' })[0];
     const limited = withBudget(WORK_PER_PROBLEM, test).value;
-    const result = limited.hasExcess ? test() : limited;
-    if (result.violation || result.hasExcess) {
+    const result = limited.outcome === 'excess' ? test() : limited;
+    if (result.outcome === 'violated' || result.outcome === 'excess') {
       failure = { testCase, result };
       return false;
     }
     const key = JSON.stringify(testCase);
-    fc.pre(result.verdict === 'holds' && !decided.has(key));
+    fc.pre(result.outcome === 'holds' && !decided.has(key));
     decided.add(key);
     return true;
   };

@@ -54,7 +54,7 @@ export function confirmViolation(
     });
   }
   const entry = { testCase: suspect, scenario: scenarioLabel(suspect.instance), origin: 'drawn' } as const;
-  if (!method || computation) return testClaim(runnerFor(suspect), claims[0], [entry]).verdict === 'violated';
+  if (!method || computation) return testClaim(runnerFor(suspect), claims[0], [entry]).outcome === 'violated';
   const gradients = gradientsPerIteration(underTest, suspect);
   const work = ({ instance, parameters }: TestCase): number =>
     parameters.T * gradients * buildSetup(underTest, instance).problem!.dim;

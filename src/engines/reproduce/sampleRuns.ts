@@ -179,7 +179,13 @@ function readSamples(plan: RunPlan, shared: SharedMeasure, observed: Observed): 
     if (claim && test?.applies(scope)) {
       const errors = observed.roundingErrors[i];
       const rounding = (): number => test.rounding(scope, errors);
-      const { right: bound, outcome } = test.compare(left, test.right(scope), scope, test.floor(errors), rounding);
+      const { right: bound, outcome } = test.compare(
+        left,
+        test.right(scope),
+        scope,
+        test.sumOfErrors(errors),
+        rounding,
+      );
       const excess = value - bound;
       sample = { x, value, bound, excess, exceeds: outcome === 'violated' && !(excess <= CURVE_RESOLUTION * first) };
     }

@@ -6,7 +6,7 @@ import { floatField } from '../../model/simulation/prepareTestCase.js';
 import { ALPHA_CONFIRM, looks } from '../../model/simulation/samplingSchedule.js';
 import { type LabeledTestCase, TestRunner } from '../../model/simulation/testRunner.js';
 import { hash } from '../../numerics/random.js';
-import { type ClaimResult, FLOAT_DIGITS, type Violation } from './claimResult.js';
+import { type ClaimOutcome, FLOAT_DIGITS, type Violation } from './claimResult.js';
 import { PRECISE_DIGITS, repeatRandomRun } from './confirm.js';
 import { doubtfulAssumptionOn, testHypotheses } from './hypothesisGate.js';
 import { isSimilarExcess, perturbedRunners } from './jitter.js';
@@ -23,11 +23,7 @@ const CONFIRM_FACTOR = 4;
  *
  * @returns 'rounding error' if that explains the excess. The cell then says nothing about the claim.
  */
-export function confirmViolation(
-  runner: TestRunner,
-  claim: Claim,
-  cell: Cell,
-): Pick<ClaimResult, 'verdict' | 'reason' | 'violation' | 'hasExcess'> | 'rounding error' {
+export function confirmViolation(runner: TestRunner, claim: Claim, cell: Cell): ClaimOutcome | 'rounding error' {
   const repeated = repeatedOnNewSeeds(runner, claim, cell);
   if (!repeated) return unconfirmed('new seeds do not confirm the violation; check the random number generator');
   if (isRoundingError(runner, claim, cell)) return 'rounding error';
@@ -38,19 +34,19 @@ export function confirmViolation(
   if (claim.expected === 'holds' && reliesOnUnknownSign(runner, claim, cell.entry)) return unconfirmed(UNKNOWN_SIGN);
   if (!isConfirmed)
     return {
-      verdict: 'inconclusive',
+      outcome: 'undecidable',
       reason: 'the runs that exceed the bound in float64 satisfy it in higher precision',
     };
   const precision = isPrecise && ({ digits: PRECISE_DIGITS, arithmetic: 'stochastic' } as const);
   const violation = { ...toViolation(repeated), ...precision };
   const objection = testHypotheses(runner, violation.record);
-  if (!objection) return { verdict: 'violated', violation };
+  if (!objection) return { outcome: 'violated', violation };
   const reason = 'the bound is exceeded on a test case that may violate a hypothesis';
   const isInClass = !doubtfulAssumptionOn(runner.underTest, cell.entry.testCase.instance);
-  return { verdict: 'inconclusive', reason, hasExcess: isInClass && objection.outcome === 'unknown' };
+  return { outcome: isInClass && objection.outcome === 'unknown' ? 'excess' : 'undecidable', reason };
 }
 
-const unconfirmed = (reason: string) => ({ verdict: 'inconclusive', reason, hasExcess: true }) as const;
+const unconfirmed = (reason: string) => ({ outcome: 'excess', reason }) as const;
 
 const UNKNOWN_SIGN =
   'the sample mean exceeds the bound, but rare negative values could offset it; ' +

@@ -10,9 +10,9 @@ import { search } from './search.js';
  * violation in a corner of the parameter ranges only for some seeds, whereas this search does for nearly all.
  */
 export function refutedByClimbing(runner: TestRunner, claim: Claim, result: ClaimResult): ClaimResult {
-  const { best, verdict } = result;
-  if (!best || verdict !== 'holds' || claim.is === '=' || claim.is === '<=>') return result;
+  const { best, outcome } = result;
+  if (!best || outcome !== 'holds' || claim.is === '=' || claim.is === '<=>') return result;
   const { refuted } = search(runner, [{ index: 0, claim }], { work: runner.effort.search, seen: [best.entry] });
   const violation = refuted.get(0);
-  return violation ? { ...result, verdict: 'violated', reason: undefined, violation } : result;
+  return violation ? { ...result, outcome: 'violated', reason: undefined, violation } : result;
 }

@@ -12,7 +12,7 @@ import { mutantText } from '../../model/simulation/describe.js';
 import type { TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { caseEntries, drawPool } from '../../model/simulation/testCasePool.js';
 import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../model/simulation/testRunner.js';
-import type { ClaimResult } from './claimResult.js';
+import { type ClaimResult, verdictOf } from './claimResult.js';
 import { refutedByClimbing } from './hillClimbing.js';
 import { testFalseClaim } from './reject.js';
 import { finite } from './summary.js';
@@ -110,10 +110,10 @@ function testMutatedClaim(
   }
   return {
     ...description,
-    verdict: result.verdict,
+    verdict: verdictOf(result),
     ratio: violationRatio(result),
     scenario: result.violation?.record.entry.scenario,
-    detail: result.verdict === 'violated' ? undefined : (result.reason ?? 'no counterexample found'),
+    detail: result.outcome === 'violated' ? undefined : (result.reason ?? 'no counterexample found'),
   };
 }
 
@@ -147,8 +147,8 @@ function testAblatedClaim(runner: TestRunner, ablation: Ablation): AblationResul
   if (result instanceof UnsupportedError) return { ...description, ...unsupportedResult(result) };
   return {
     ...description,
-    verdict: result.verdict,
+    verdict: verdictOf(result),
     ratio: violationRatio(result),
-    detail: result.verdict === 'violated' ? undefined : (result.reason ?? 'the claim holds on the given test case'),
+    detail: result.outcome === 'violated' ? undefined : (result.reason ?? 'the claim holds on the given test case'),
   };
 }

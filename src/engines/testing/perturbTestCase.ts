@@ -18,7 +18,7 @@ import type { ParameterRule } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
 import { edgeCaseNear } from '../../model/problems/edgeCases.js';
 import { admissible } from '../../model/simulation/admissibility.js';
-import { NeverFits } from '../../model/simulation/generateTestCase.js';
+import { AttemptsExhausted } from '../../model/simulation/generateTestCase.js';
 import { meetEquations } from '../../model/simulation/meetEquations.js';
 import {
   buildSetup,
@@ -90,7 +90,7 @@ export function degenerateTestCase(
 const SKIPPED_ERRORS = [
   UnsupportedError,
   InstanceError,
-  NeverFits,
+  AttemptsExhausted,
   ScenarioError,
   RecursionDepthError,
   MissingSamplingBound,

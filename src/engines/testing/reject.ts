@@ -26,7 +26,7 @@ export function testFalseClaim(runner: TestRunner, claim: Claim, entries: readon
       if (record === undefined || record instanceof UnsupportedError) continue;
       const { leftText: measured, rightText: bound } = record.comparison;
       const violation = { mode, record, measured, bound, digits: FLOAT_DIGITS };
-      return { verdict: 'violated', testMethods: [], flags: [], tallies: new Map(), violation };
+      return { outcome: 'violated', testMethods: [], flags: [], tallies: new Map(), violation };
     }
   return testClaim(runner, claim, entries);
 }

@@ -17,6 +17,7 @@ import { scenarioLabel, theoremUnderTest } from '../../model/simulation/prepareT
 import type { Library } from '../../model/simulation/registry.js';
 import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../model/simulation/testRunner.js';
 import { claimNumber, exactTestCase, type UserTestCase } from '../../model/simulation/userTestCase.js';
+import { verdictOf } from './claimResult.js';
 import { decide } from './confirm.js';
 import { hasExactProbability, probabilityText } from './confirmProbability.js';
 import { describeCase } from './describeTestCase.js';
@@ -114,8 +115,17 @@ export function replay(id: string, theorem: Theorem, library: Library, options: 
   const compared = mode && compareAgain(runner, claim, { entry, run, mode, at: options.at });
   const needsSampling = mode === 'probability' && compared?.verdict === 'inconclusive';
   if (compared && !needsSampling) return { ...header, run, ...compared };
-  const { verdict, reason, sampled } = testClaim(runner, claim, [entry]);
-  return { ...header, run: 0, at: options.at ?? {}, verdict, reason, sides: [], sampled: sampled?.intervals };
+  const result = testClaim(runner, claim, [entry]);
+  const { reason, sampled } = result;
+  return {
+    ...header,
+    run: 0,
+    at: options.at ?? {},
+    verdict: verdictOf(result),
+    reason,
+    sides: [],
+    sampled: sampled?.intervals,
+  };
 }
 
 /** Returns how the claim can be compared without sampling, if it can. */

@@ -258,7 +258,7 @@ function estimateRounding(context: CellContext, { index, bound, firstRun, second
   const floor = Math.max(
     ROUNDING.precise * Math.max(Math.abs(bound), finiteMagnitude(firstLeft)),
     relativeRoundingError(runner, entry.testCase) * Math.max(largestLeft, declaredScale),
-    MEAN_ROUNDINGS * compiled.floor(ensemble.roundingErrors[index] ?? {}),
+    MEAN_ROUNDINGS * compiled.sumOfErrors(ensemble.roundingErrors[index] ?? {}),
   );
   const largestSide = Math.max(Math.abs(bound), Math.abs(firstLeft), Math.abs(secondLeft));
   // Exact zeros are not rounding errors.
@@ -396,7 +396,7 @@ function eventCells({ claim, entry, ensemble, compiled, scopeOf, where }: CellCo
   // A row in which the condition of the claim is false does not fail.
   const outcomeOf = (run: number, index: number): Comparison['outcome'] => {
     const rowValues = scopeOf(ensemble.rows(run)[index]);
-    const floor = compiled.floor(ensemble.roundingErrors[index] ?? {});
+    const floor = compiled.sumOfErrors(ensemble.roundingErrors[index] ?? {});
     return compiled.applies(rowValues)
       ? compiled.compare(compiled.left(rowValues), compiled.right(rowValues), rowValues, floor).outcome
       : 'holds';

@@ -7,7 +7,7 @@ import { maxOf } from '../../common/arrays.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import type { ComparisonRecord } from '../../model/simulation/comparisonRecords.js';
 import type { Effort } from '../../model/simulation/effort.js';
-import type { ClaimResult } from './claimResult.js';
+import { type ClaimResult, verdictOf } from './claimResult.js';
 import type { ClaimVerdict, Outcome, SettingReport, StageOutcome, TightnessRecord, Verdict } from './verdict.js';
 
 export function worstStage(outcomes: readonly (Outcome | 'holds')[]): StageOutcome {
@@ -44,7 +44,7 @@ export function tightnessOf(
   farRatio?: number,
 ): number | null {
   if (claim.is === '<=>') return null;
-  if (claim.is === '=') return result.verdict === 'holds' ? 1 : null;
+  if (claim.is === '=') return verdictOf(result) === 'holds' ? 1 : null;
   // A failure frequency is bounded from above, whatever the relation inside the event.
   const isLowerBound = claim.is === '>=' && claim.quantifier.kind === 'in-expectation';
   const means = result.sampled?.intervals.map(({ mean }) => (isLowerBound ? 1 / mean : mean)) ?? [];

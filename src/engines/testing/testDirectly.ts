@@ -16,12 +16,14 @@ import {
 import { isRandomProblem, type LabeledTestCase, type TestRunner } from '../../model/simulation/testRunner.js';
 import { auditTestCase } from '../../model/simulation/validateScenario.js';
 import {
+  type ClaimEvidence,
+  type ClaimOutcome,
   type ClaimResult,
   FLOAT_DIGITS,
+  INAPPLICABLE,
   OUT_OF_WORK,
   type ScenarioTally,
   tallyFor,
-  UNMET,
   type Violation,
 } from './claimResult.js';
 import { decide, PRECISE_DIGITS } from './confirm.js';
@@ -42,7 +44,7 @@ export function testDirectly(
   const violation = compareUntilRefuted(comparisons, entries);
   const { testMethods, best, tallies, randomProblems } = comparisons;
   const statistics = { testMethods: [...testMethods], best, tallies, randomProblems };
-  if (violation) return { ...statistics, verdict: 'violated', violation, flags: [] };
+  if (violation) return { ...statistics, outcome: 'violated', violation, flags: [] };
   return { ...statistics, ...decideInHighPrecision(comparisons) };
 }
 
@@ -128,11 +130,11 @@ function compareUntilRefuted(
 }
 
 /** Decides a claim without a clear violation, from its suspects and then from its closest near ties. */
-function decideInHighPrecision(comparisons: FloatComparisons): Omit<ClaimResult, 'testMethods' | 'tallies'> {
+function decideInHighPrecision(comparisons: FloatComparisons): ClaimOutcome & Pick<ClaimEvidence, 'flags'> {
   const { runner, claim, mode, suspects, nearTies, lastSkipped, finiteCount } = comparisons;
   const flags: string[] = [];
   const { violation, roundingErrors, inconclusiveReason } = decideSuspects(runner, claim, suspects, mode);
-  if (violation) return { verdict: 'violated', violation, flags };
+  if (violation) return { outcome: 'violated', violation, flags };
   if (roundingErrors > 0)
     flags.push(`${roundingErrors} float64 excesses were rounding, decided with ${PRECISE_DIGITS} digits`);
 
@@ -142,7 +144,7 @@ function decideInHighPrecision(comparisons: FloatComparisons): Omit<ClaimResult,
   for (const record of borderline) {
     if (comparisons.shouldStop()) break;
     const decision = decide(runner, claim, [record], mode);
-    if (decision.outcome === 'violated') return { verdict: 'violated', violation: decision.violation, flags };
+    if (decision.outcome === 'violated') return { outcome: 'violated', violation: decision.violation, flags };
     if (decision.outcome !== 'unknown') continue;
     flags.push(decision.reason);
     if (finiteCount === 0) reason ??= decision.reason;
@@ -152,10 +154,10 @@ function decideInHighPrecision(comparisons: FloatComparisons): Omit<ClaimResult,
     // An invalid scenario may have caused a NaN.
     const notANumber = suspects.find(({ comparison }) => comparison.outcome === 'undefined');
     if (notANumber && notANumber.entry.origin !== 'case') auditTestCase(runner.underTest, notANumber.entry.testCase);
-    return { verdict: 'inconclusive', flags: unique(flags), reason, hasExcess: inconclusiveReason !== undefined };
+    return { outcome: inconclusiveReason === undefined ? 'undecidable' : 'excess', flags: unique(flags), reason };
   }
-  if (finiteCount + roundingErrors === 0 && borderline.length === 0) return { flags, ...UNMET };
-  return { verdict: 'holds', flags: unique(flags) };
+  if (finiteCount + roundingErrors === 0 && borderline.length === 0) return { flags, ...INAPPLICABLE };
+  return { outcome: 'holds', flags: unique(flags) };
 }
 
 /** What high precision says about the comparisons that failed in float64. */

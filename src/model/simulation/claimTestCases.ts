@@ -12,7 +12,7 @@ import { freeSymbols } from '../../language/ir/formula.js';
 import type { Expr } from '../../language/ir/nodes.js';
 import { conjuncts } from '../../language/ir/traverse.js';
 import type { Claim } from '../definitions/claim.js';
-import { NeverFits, TestCaseArbitrary } from './generateTestCase.js';
+import { AttemptsExhausted, TestCaseArbitrary } from './generateTestCase.js';
 import {
   buildSetup,
   floatField,
@@ -38,7 +38,7 @@ export class ClaimTestCases extends TestCaseArbitrary {
     try {
       if (length > 0) return this.ofClaims[random.nextInt(0, length - 1)].generate(random);
     } catch (error) {
-      if (!(error instanceof NeverFits)) throw error;
+      if (!(error instanceof AttemptsExhausted)) throw error;
     }
     return super.generate(random);
   }
@@ -64,7 +64,7 @@ function firstDraw(testCases: TestCaseArbitrary): TestCase | undefined {
   try {
     return fc.sample(testCases, { seed: 1, numRuns: 1, examples: [] })[0];
   } catch (error) {
-    if (error instanceof NeverFits) return undefined;
+    if (error instanceof AttemptsExhausted) return undefined;
     throw error;
   }
 }

@@ -157,7 +157,7 @@ function compareRows(
     const floor = roundingErrors[index] ?? {};
     const rounding = (): number => test.rounding(all, floor);
     collect(
-      test.compare(test.left(all), test.right(all), all, test.floor(floor), rounding),
+      test.compare(test.left(all), test.right(all), all, test.sumOfErrors(floor), rounding),
       index,
       rowIndices(measurements, A),
     );
@@ -252,7 +252,7 @@ function compareMeans(
     for (let i = 0; i < paths.length; i++) {
       const { observed } = paths[i];
       mean = A.add(mean, A.mul(weights[i], test.left(onPath(i))));
-      floor += probabilities[i] * test.floor(observed.roundingErrors[index] ?? {});
+      floor += probabilities[i] * test.sumOfErrors(observed.roundingErrors[index] ?? {});
     }
     const candidates = least ? termMeans.slice(least.first, index - least.lag + 1) : [];
     if (candidates.length > 0) mean = candidates.reduce((a, b) => (A.compare(b, a) < 0 ? b : a));

@@ -79,7 +79,7 @@ export function failureEvents(
     observed.rows.forEach((measurements, row) => {
       const values = scopeOf(measurements);
       if (!test.applies(values)) return;
-      const floor = test.floor(observed.roundingErrors[row] ?? {});
+      const floor = test.sumOfErrors(observed.roundingErrors[row] ?? {});
       const comparison = test.compare(test.left(values), test.right(values), values, floor);
       const index = simultaneous ? 0 : row;
       const tally = tallies.get(index) ?? { failures: new Map(), hasNaN: false };

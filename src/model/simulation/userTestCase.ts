@@ -16,7 +16,7 @@ import { checkHypotheses } from '../problems/generators.js';
 import { type BrokenHypothesis, brokenConditions } from './admissibility.js';
 import { bindParameters, definedParameters, withDefaults } from './bindParameters.js';
 import { inEngineSymbols, symbolText } from './describe.js';
-import { AS_GIVEN, drawTestCase, NeverFits, type ScenarioCombination } from './generateTestCase.js';
+import { AS_GIVEN, AttemptsExhausted, drawTestCase, type ScenarioCombination } from './generateTestCase.js';
 import { claimedHorizons, hypothesesOf, isOfFamily } from './hypotheses.js';
 import {
   buildSetup,
@@ -122,7 +122,7 @@ function fittingTestCase(
         );
         if (outsideTheorem(underTest, testCase) === undefined) return testCase;
       } catch (error) {
-        if (!(error instanceof NeverFits)) throw error;
+        if (!(error instanceof AttemptsExhausted)) throw error;
       }
     }
   return undefined;

@@ -11,8 +11,8 @@ import { closureOfNames } from '../../model/problems/facts.js';
 import { changeTheorem, perClaimChanges } from '../../model/simulation/applyMutant.js';
 import {
   AS_GIVEN,
+  AttemptsExhausted,
   drawTestCase,
-  NeverFits,
   type ScenarioCombination,
 } from '../../model/simulation/generateTestCase.js';
 import {
@@ -263,7 +263,7 @@ function longTestCase(underTest: TheoremUnderTest, setting: ScenarioCombination,
   try {
     return drawTestCase(underTest, setting, seed, 0, [longest, longest], exact);
   } catch (error) {
-    if (!(error instanceof NeverFits)) throw error;
+    if (!(error instanceof AttemptsExhausted)) throw error;
     return drawTestCase(underTest, setting, seed, 0, [shortest, longest], exact);
   }
 }

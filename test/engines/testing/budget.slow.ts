@@ -82,16 +82,16 @@ describe('with too little work', () => {
 
   it('a statistical test is inconclusive', () => {
     const stated = gaussianMatrix(4, 2);
-    expect(randomTests(stated).verdict).toBe('holds');
+    expect(randomTests(stated).outcome).toBe('holds');
     for (const limit of [0, 15 * WORK_PER_TEST_CASE])
-      expect(withBudget(limit, () => randomTests(stated).verdict)).toEqual({ value: 'inconclusive', isCutShort: true });
+      expect(withBudget(limit, () => randomTests(stated).outcome)).toEqual({ value: 'imprecise', isCutShort: true });
   });
 
   it('an excess that high precision has not confirmed is inconclusive', () => {
     const stated = descent('gap <= L*D^2/(100*k + 2)');
-    expect(randomTests(stated)).toMatchObject({ verdict: 'violated', violation: { digits: 60 } });
+    expect(randomTests(stated)).toMatchObject({ outcome: 'violated', violation: { digits: 60 } });
     expect(randomTests(stated, 1000)).toMatchObject({
-      verdict: 'inconclusive',
+      outcome: 'excess',
       reason: expect.stringContaining('high precision'),
     });
   });

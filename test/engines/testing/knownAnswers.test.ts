@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { computation } from '../../../src/api/definers.js';
+import { verdictOf } from '../../../src/engines/testing/claimResult.js';
 import { RatioMeter } from '../../../src/engines/testing/scaling/ratio.js';
 import { testClaim } from '../../../src/engines/testing/testClaim.js';
 import { type CaseInput, on } from '../../../src/model/definitions/caseSpec.js';
@@ -60,7 +61,7 @@ describe.each<[claim: string, value: number, margin: number, input: CaseInput]>(
     ['holds', value * (1 + margin)],
     ['violated', value * (1 - margin)],
   ])('gives %s for %d', (verdict, bound) => {
-    expect(test(claim.replace('#', String(bound)), input).verdict).toBe(verdict);
+    expect(verdictOf(test(claim.replace('#', String(bound)), input))).toBe(verdict);
   });
 });
 
@@ -69,7 +70,7 @@ it('reports measured/bound of the closest comparison', () => {
 });
 
 it('does not pass a claim that applies to no iteration', () => {
-  expect(test('dist <= 4 when dist >= 3', NO_NOISE).verdict).toBe('inconclusive');
+  expect(test('dist <= 4 when dist >= 3', NO_NOISE).outcome).toBe('inapplicable');
 });
 
 it.each([
@@ -93,7 +94,7 @@ it('does not pass a mean that is within the resolution, but seven standard error
     on(PARABOLA, gaussian({ sigma2: 0.001 }), { T: 1 }),
   );
   const runner = new TestRunner(underTest, 1, { ...effortOf({}), cap: 256, reserve: 256, utmost: 256 });
-  expect(testClaim(runner, claim, entries)).toMatchObject({ verdict: 'inconclusive', hasExcess: true });
+  expect(testClaim(runner, claim, entries).outcome).toBe('excess');
 });
 
 it.each([
@@ -104,5 +105,5 @@ it.each([
   const underTest = stated({ computation: computation({ run: () => ({ size: 1 }) }), claim: `size <= ${bound}` });
   const { theorem } = underTest;
   const entries = caseEntries(underTest, [theorem.readCase(on({}), 'test')]);
-  expect(testClaim(new TestRunner(underTest, 1, effortOf({})), theorem.claims[0], entries).verdict).toBe(verdict);
+  expect(testClaim(new TestRunner(underTest, 1, effortOf({})), theorem.claims[0], entries).outcome).toBe(verdict);
 });

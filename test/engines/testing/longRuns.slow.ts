@@ -122,6 +122,15 @@ it('makes the fast-check property of a broken method fail', () => {
   expect(String(errorInstance)).toContain('violated');
 });
 
+it('searches long runs when fast-check runs a draw, and repeats the search from that draw', () => {
+  const subject = property(broken('distributed/fedavg-strongly-convex'));
+  const [draw] = fc.sample(subject, { seed: 1, numRuns: 10 })[9];
+  expect(draw).toHaveProperty('searchSeed');
+  const { errorInstance, numShrinks } = fc.check(subject, { examples: [[draw]], numRuns: 1 });
+  expect(String(errorInstance)).toMatch(/violated.*The search of long runs failed on/s);
+  expect(numShrinks).toBe(0);
+});
+
 it('reports the longest horizon and the most workers', () => {
   const verdict = check('distributed/easgd-nonconvex');
   expect(verdict.search?.maxIterations).toBeGreaterThanOrEqual(4096);

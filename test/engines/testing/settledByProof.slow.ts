@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { CheckContext } from '../../../src/engines/check/context.js';
 import { checkProofs, settleByProofs } from '../../../src/engines/check/stages.js';
-import type { ClaimResult } from '../../../src/engines/testing/claimResult.js';
+import { type ClaimResult, type Undecided, verdictOf } from '../../../src/engines/testing/claimResult.js';
 import { check, explainVerdict } from '../../../src/index.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { library } from '../../support/library.js';
@@ -36,13 +36,13 @@ describe('a theorem without a test case', () => {
   });
 });
 
-it.each<[Partial<ClaimResult>, string]>([
-  [{ isUnresolved: true }, 'holds'],
-  [{ hasExcess: true }, 'inconclusive'],
-])('turns the undecided result %j of a proved claim into %s', (fields, expected) => {
+it.each<[Undecided, string]>([
+  ['imprecise', 'holds'],
+  ['excess', 'inconclusive'],
+])('turns the undecided result %j of a proved claim into %s', (outcome, expected) => {
   const context = new CheckContext(theoremUnderTest('test', provedTheorem({}), library), {});
   Object.assign(context.outcomes, { randomTests: 'inconclusive', certificate: 'inconclusive' });
-  const result: ClaimResult = { verdict: 'inconclusive', testMethods: [], flags: [], tallies: new Map(), ...fields };
-  expect(settleByProofs(context, [result], checkProofs(context))[0].verdict).toBe(expected);
+  const result: ClaimResult = { outcome, reason: 'undecided', testMethods: [], flags: [], tallies: new Map() };
+  expect(verdictOf(settleByProofs(context, [result], checkProofs(context))[0])).toBe(expected);
   expect(context.outcomes).toMatchObject({ randomTests: expected, certificate: 'not-applicable' });
 });

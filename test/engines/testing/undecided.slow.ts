@@ -18,18 +18,18 @@ function sampleWithBounds(first: string, second: string) {
 }
 
 it('discards and counts the undecided comparisons if enough others hold', () => {
-  const { verdict, undecided } = sampleWithBounds('0.0001', '0.5');
-  expect(verdict).toBe('holds');
-  expect(undecided?.count).toBeGreaterThan(0);
-  expect(undecided?.count).toBeLessThan(undecided!.total);
+  const { outcome, discarded } = sampleWithBounds('0.0001', '0.5');
+  expect(outcome).toBe('holds');
+  expect(discarded?.count).toBeGreaterThan(0);
+  expect(discarded?.count).toBeLessThan(discarded!.total);
 });
 
 it('is inconclusive if no comparison is decided', () => {
-  expect(sampleWithBounds('0.0001', '0.0002').verdict).toBe('inconclusive');
+  expect(sampleWithBounds('0.0001', '0.0002').outcome).toBe('imprecise');
 });
 
 it('does not discard a negative bound on a probability', () => {
-  expect(sampleWithBounds('-0.1', '0.5')).toMatchObject({ verdict: 'inconclusive', hasExcess: true });
+  expect(sampleWithBounds('-0.1', '0.5').outcome).toBe('excess');
 });
 
 /** Samples a quantity of u ~ exponential(1), on test cases with different values of a. */
@@ -43,9 +43,8 @@ function sampleMean(claim: string, ...where: string[]) {
 it('does not discard a mean that rests on a few runs', () => {
   // The mean of exp(u) is infinite, and a sample of 1024 runs has a mean near 8.
   const result = sampleMean('E[X] <= 100', 'X = exp(u) if a < 1/4 else u');
-  expect(result).toMatchObject({ verdict: 'inconclusive', isUnresolved: true });
+  expect(result.outcome).toBe('heavy tail');
   expect(result.reason).toContain('rare large values may hide a violation');
-  expect(result.hasExcess).toBeFalsy();
 });
 
 it('sees no excess over a bound that is rounded below 0', () => {
@@ -60,14 +59,14 @@ const RESIDUAL = '((u/3)*3 + 1 - 1 - u)^2';
 it('discards a comparison whose excess is a rounding error, and decides the others', () => {
   const where = [`X = ${RESIDUAL} if a < 1/2 else u`];
   const result = sampleMean('E[X] <= (0 if a < 1/2 else 2)', ...where);
-  expect(result.verdict).toBe('holds');
-  expect(result.undecided?.count).toBeGreaterThan(0);
-  expect(sampleMean('E[X] <= (0 if a < 1/2 else 1/2)', ...where).verdict).toBe('violated');
+  expect(result.outcome).toBe('holds');
+  expect(result.discarded?.count).toBeGreaterThan(0);
+  expect(sampleMean('E[X] <= (0 if a < 1/2 else 1/2)', ...where).outcome).toBe('violated');
 });
 
 it('does not take rare large values for the rounding errors of the other runs', () => {
   const where = [`X = ${RESIDUAL} + (1 if u > 3 and a < 1/2 else 0) + (0 if a < 1/2 else u)`];
-  expect(sampleMean('E[X] <= (0 if a < 1/2 else 2)', ...where).verdict).not.toBe('holds');
+  expect(sampleMean('E[X] <= (0 if a < 1/2 else 2)', ...where).outcome).not.toBe('holds');
 });
 
 it('samples generated test cases in addition to the examples', () => {

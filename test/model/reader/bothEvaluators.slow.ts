@@ -7,7 +7,11 @@ import type { Theorem } from '../../../src/model/definitions/theorem.js';
 import { textsOf } from '../../../src/model/problems/assumption.js';
 import { parseReading } from '../../../src/model/reader/parseReading.js';
 import { specOf } from '../../../src/model/reader/theorem.js';
-import { drawTestCase, NeverFits, type ScenarioCombination } from '../../../src/model/simulation/generateTestCase.js';
+import {
+  AttemptsExhausted,
+  drawTestCase,
+  type ScenarioCombination,
+} from '../../../src/model/simulation/generateTestCase.js';
 import { prepare } from '../../../src/model/simulation/prepareRuns.js';
 import { floatField, type TestCase, type TheoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { scenarioCombinations } from '../../../src/model/simulation/scenarioCombinations.js';
@@ -73,7 +77,7 @@ function testCaseOf(underTest: TheoremUnderTest): TestCase {
     try {
       return drawTestCase(underTest, combination, 1, 0, [T, T]);
     } catch (error) {
-      if (!(error instanceof NeverFits)) throw error;
+      if (!(error instanceof AttemptsExhausted)) throw error;
     }
   throw new Error('no scenario fits');
 }
