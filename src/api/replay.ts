@@ -1,7 +1,8 @@
 /** The use case `replay`: recomputes one comparison in float64 and with 60 digits. */
 
 import { type Control, reporter } from '../common/control.js';
-import { type Replay, type ReplayInputs, replay as recompute, replayInputs } from '../engines/testing/replay.js';
+import { type ReplayInputs, replayInputs } from '../engines/testing/counterexample.js';
+import { type Replay, replay as recompute } from '../engines/testing/replay.js';
 import type { Counterexample } from '../engines/testing/verdict.js';
 import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
 import {
@@ -36,8 +37,7 @@ export interface ReplayOptions extends TestCaseOptions, SamplingOptions, UserDef
 /**
  * Recomputes a counterexample, or any complete test case, with the theorem as it is now.
  *
- * @experimental
- * @param testCase - The `counterexample` of a verdict, or an instance with values for all parameters.
+ * @param testCase - The `counterexample` of a verdict. Experimentally, also an instance with values for all parameters.
  * @throws {@link InstanceError} if the test case is incomplete or does not satisfy the theorem's conditions.
  * @example
  * const tooSmall = theorem({

@@ -2,6 +2,7 @@
 
 import type { Control } from '../../common/control.js';
 import type { Reproduction } from '../../engines/reproduce/reproduction.js';
+import { withReplayCommand } from '../../engines/testing/counterexample.js';
 import type { LoadedTheorem } from '../../model/simulation/registry.js';
 import { check } from '../check.js';
 import { originalOf } from '../theoremAt.js';
@@ -27,7 +28,10 @@ export function findObjection(
     return {
       status: 'violated',
       reason: `the quick check refutes ${violated.statement} on another problem, which check shows`,
-      counterexample,
+      counterexample:
+        displayed && counterexample
+          ? withReplayCommand({ ...counterexample, claim: claimIndex }, loaded.displayName)
+          : counterexample,
     };
   if (order?.status === 'grows')
     return { status: 'inconclusive', reason: 'in the quick check, the constant of the O(...) claim keeps growing' };

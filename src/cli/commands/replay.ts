@@ -1,4 +1,4 @@
-/** The `replay` command: recomputes a saved counterexample with the theorem as it is now. */
+/** The `replay` command: recomputes a counterexample with the theorem as it is now. */
 
 import { type ReplayResult, replay as recompute, replayOptions } from '../../api/replay.js';
 import { theoremFromInline } from '../../api/theoremJson.js';
@@ -8,27 +8,60 @@ import type { Theorem } from '../../model/definitions/theorem.js';
 import { explainReplay } from '../../output/format/replay.js';
 import { green, red, yellow } from '../../output/format/table.js';
 import { presentation } from '../checkReport.js';
-import { type CounterexampleFile, locateSource, readCounterexample } from '../counterexampleFile.js';
+import {
+  type CounterexampleFile,
+  locateSource,
+  parseCounterexample,
+  readCounterexample,
+} from '../counterexampleFile.js';
+import type { InlineOptions } from '../inlineTheorem.js';
 import { loadWorkspace, selectOne, type Workspace } from '../loadTheoremFiles.js';
+import { selectTheorem } from '../singleTheorem.js';
 import { stdout } from '../streams.js';
-import { EXIT } from '../usage.js';
+import { EXIT, UsageError } from '../usage.js';
 
-export async function replay([path]: string[], { json }: { readonly json?: boolean }): Promise<number> {
-  const saved = readCounterexample(path);
-  const workspace = await loadWorkspace(saved.files.map((source) => locateSource(path, source)));
-  const { theorem, result } = replaySaved(path, saved, workspace);
-  const name = typeof saved.inline?.method === 'string' ? saved.inline.method : presentation(workspace, saved.id).name;
-  const style = { name, highlight: COLORS[result.verdict], recordedStatement: saved.recorded.statement };
-  stdout().write(`${json ? JSON.stringify(result) : explainReplay(result, theorem, style)}\n`);
+interface Options extends InlineOptions {
+  readonly counterexample?: unknown;
+  readonly json?: boolean;
+}
+
+interface Replayed {
+  readonly theorem: Theorem;
+  readonly result: ReplayResult;
+  readonly name?: string;
+  readonly recordedStatement?: string;
+}
+
+export async function replay(args: string[], options: Options): Promise<number> {
+  const replayed = options.counterexample === undefined ? replayFile(args, options) : replayGiven(args, options);
+  const { theorem, result, ...names } = await replayed;
+  const style = { ...names, highlight: COLORS[result.verdict] };
+  stdout().write(`${options.json ? JSON.stringify(result) : explainReplay(result, theorem, style)}\n`);
   if (result.verdict === 'inconclusive') return EXIT.inconclusive;
   return result.passed ? EXIT.passed : EXIT.failed;
 }
 
-function replaySaved(
-  path: string,
-  saved: CounterexampleFile,
-  workspace: Workspace,
-): { theorem: Theorem; result: ReplayResult } {
+async function replayGiven(args: string[], { counterexample, inline }: Options): Promise<Replayed> {
+  const inputs = parseCounterexample(counterexample);
+  const { style, path: _, ...loaded } = selectTheorem(await loadWorkspace(args, inline), args[0]);
+  return { theorem: loaded.theorem, result: recompute(loaded, replayOptions(inputs)), name: style.name };
+}
+
+async function replayFile([path, ...others]: string[], { inline }: Options): Promise<Replayed> {
+  if (inline || others.length > 0)
+    throw new UsageError({
+      where: inline ? '--claim' : others[0],
+      problem: 'a saved counterexample names its theorem, so no other can be given',
+      advice: 'Give only the file, or a theorem with --counterexample.',
+    });
+  const saved = readCounterexample(path);
+  const workspace = await loadWorkspace(saved.files.map((source) => locateSource(path, source)));
+  const replayed = replaySaved(path, saved, workspace);
+  const name = typeof saved.inline?.method === 'string' ? saved.inline.method : presentation(workspace, saved.id).name;
+  return { ...replayed, name, recordedStatement: saved.recorded.statement };
+}
+
+function replaySaved(path: string, saved: CounterexampleFile, workspace: Workspace): Replayed {
   try {
     const theorem = saved.inline ? theoremFromInline(saved.inline) : selectOne(workspace, saved.id).theorem;
     const isUserTheorem = saved.inline !== undefined || workspace.displayNames.has(saved.id);

@@ -3,7 +3,7 @@
 import { maxOf } from '../../common/arrays.js';
 import { STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.js';
 import { worstOrder } from '../testing/asymptoticClaims.js';
-import { counterexampleFields, counterexamplesOf } from '../testing/counterexample.js';
+import { counterexampleFields, counterexamplesOf, withReplayCommand } from '../testing/counterexample.js';
 import { largestSizes } from '../testing/searchStage.js';
 import { joinSettingReports, overall, worstStage } from '../testing/summary.js';
 import type { SearchRecord, StageOutcome, Statistics, Verdict } from '../testing/verdict.js';
@@ -13,6 +13,8 @@ import { summarizeProofs } from './proofStage.js';
 /** Gives the claims in the verdict on a part the indices that they have in the whole theorem. */
 export function renumbered(verdict: Verdict, indices: readonly number[]): Verdict {
   const inWhole = <T extends { readonly claim: number }>(record: T): T => ({ ...record, claim: indices[record.claim] });
+  const displayName = verdict.argument ?? verdict.id;
+  const counterexamples = counterexamplesOf(verdict).map((found) => withReplayCommand(inWhole(found), displayName));
   return {
     ...verdict,
     claims: verdict.claims.map((claim) => ({ ...claim, index: indices[claim.index] })),
@@ -21,7 +23,7 @@ export function renumbered(verdict: Verdict, indices: readonly number[]): Verdic
     worstCases: verdict.worstCases.map(inWhole),
     certificates: verdict.certificates.map(inWhole),
     proofs: verdict.proofs.map(inWhole),
-    ...counterexampleFields(counterexamplesOf(verdict).map(inWhole)),
+    ...counterexampleFields(counterexamples),
   };
 }
 

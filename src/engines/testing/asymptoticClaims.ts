@@ -8,7 +8,7 @@ import type { AsymptoticClaim } from '../../model/definitions/claim.js';
 import { firstAsymptoticIndex } from '../../model/definitions/theorem.js';
 import { textsOf } from '../../model/problems/assumption.js';
 import type { TestRunner } from '../../model/simulation/testRunner.js';
-import { buildCounterexample, type ReplaySettings } from './counterexample.js';
+import { buildCounterexample, type ReplaySettings, withReplayCommand } from './counterexample.js';
 import { mutationRunner } from './mutationTesting.js';
 import { type AsymptoticOptions, testAsymptoticClaim } from './scaling/asymptoticStage.js';
 import type { ClaimVerdict, Counterexample, MutantResult, OrderResult, Outcome } from './verdict.js';
@@ -45,11 +45,8 @@ export function checkAsymptoticClaims(
     const index = firstAsymptoticIndex(theorem) + i;
     if (refutation && !counterexample) {
       const { underTest, violation, constant } = refutation;
-      counterexample = {
-        ...buildCounterexample(underTest, { ...violation, claim: 0 }, circumstances),
-        claim: index,
-        constant,
-      };
+      const ofExplicitClaim = buildCounterexample(underTest, { ...violation, claim: 0 }, circumstances);
+      counterexample = withReplayCommand({ ...ofExplicitClaim, claim: index, constant }, circumstances.displayName);
     }
     const {
       text,

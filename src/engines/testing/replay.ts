@@ -12,7 +12,7 @@ import {
   comparisonRecords,
 } from '../../model/simulation/comparisonRecords.js';
 import { claimStatement, claimText } from '../../model/simulation/describe.js';
-import { type EffortOptions, effortOf, type Level } from '../../model/simulation/effort.js';
+import { type EffortOptions, effortOf } from '../../model/simulation/effort.js';
 import { scenarioLabel, theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import type { Library } from '../../model/simulation/registry.js';
 import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../model/simulation/testRunner.js';
@@ -23,7 +23,7 @@ import { hasExactProbability, probabilityText } from './confirmProbability.js';
 import { describeCase } from './describeTestCase.js';
 import { withExplicitConstant } from './scaling/asymptoticStage.js';
 import { testClaim } from './testClaim.js';
-import type { CaseDescription, Counterexample, Outcome, SampledInterval } from './verdict.js';
+import type { CaseDescription, Outcome, SampledInterval } from './verdict.js';
 
 export interface ReplayOptions extends UserTestCase, EffortOptions {
   /** The indices of the comparison, such as k. Default: the comparison with the largest ratio. */
@@ -35,17 +35,6 @@ export interface ReplayOptions extends UserTestCase, EffortOptions {
   readonly seed?: number;
   /** The constant of an asymptotic claim. */
   readonly constant?: number;
-}
-
-/** The fields of a counterexample that determine its replay. */
-export type ReplayInputs = Pick<
-  Counterexample,
-  'claim' | 'instance' | 'params' | 'at' | 'run' | 'seed' | 'level' | 'runs' | 'outside' | 'constant'
->;
-
-export function replayInputs(counterexample: ReplayInputs): ReplayInputs & { readonly level: Level } {
-  const { claim, instance, params, at, run, seed, level, runs, outside, constant } = counterexample;
-  return { claim, instance, params, at, run, seed, level: level as Level, runs, outside, constant };
 }
 
 /** One comparison in one arithmetic. */

@@ -6,6 +6,7 @@ import { describe, expect, it } from 'vitest';
 import type { CounterexampleFile } from '../../../src/cli/counterexampleFile.js';
 import type { Replay } from '../../../src/engines/testing/replay.js';
 import type { Counterexample, Verdict } from '../../../src/engines/testing/verdict.js';
+import { check, theorem } from '../../../src/index.js';
 import { BOUND, boundlab, type Ended, emptyFolder, jsonLines, writeText, writeTheorem } from '../boundlab.js';
 
 const TOO_SMALL = 'L*D^2 / (4*k*h + 2.01)';
@@ -25,6 +26,51 @@ async function expectReproduced(path: string, { at, measured, bound }: Counterex
     { verdict: 'violated', at, sides: [{ arithmetic: 'float64' }, { arithmetic: '60 digits', measured, bound }] },
   ]);
 }
+
+describe('a counterexample without a file', () => {
+  /** Runs a printed command, in which only the JSON is quoted. */
+  function paste(command: string, folder: string, ...flags: string[]): Promise<Ended> {
+    const [, words, json] = /^boundlab (replay .* --counterexample) '(.*)'$/.exec(command)!;
+    return boundlab([...words.split(' '), json, ...flags], folder);
+  }
+
+  const FIELDS = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L' } as const;
+
+  it.each([
+    ['an ordinary claim', 'gap <= L*D^2/9', {}],
+    ['an O(...) claim', 'gap = O(L*D^2/k^2)', { maxConstant: 10 }],
+  ])('to %s is repeated by the command that the library gives', async (_, claim, options) => {
+    const folder = emptyFolder();
+    const spec = { ...FIELDS, claim: ['gap <= L*D^2', claim] };
+    const source = `import { theorem } from 'boundlab';\nexport default theorem(${JSON.stringify(spec)});`;
+    writeText(folder, 'FILE.ts', source);
+    const found = check(theorem(spec), { quick: true, ...options }).counterexample!;
+    const ended = await paste(found.replay, folder, '--json');
+    expect(ended).toMatchObject({ status: 1, stderr: '' });
+    expect(jsonLines<Replay>(ended)).toMatchObject([{ verdict: 'violated', claim: { index: 1 }, at: found.at }]);
+  });
+
+  it('is repeated by the command that worst-case prints', async () => {
+    const folder = emptyFolder();
+    const { stdout } = await boundlab(
+      ['worst-case', writeFalseTheorem(folder), '--steps', '2', '--set', 'h=1'],
+      folder,
+    );
+    const [, command] = /Reproduce: {2}(.*)/.exec(stdout)!;
+    expect(await paste(command, folder)).toMatchObject({ status: 1, stdout: expect.stringMatching(/^VIOLATED/) });
+  });
+
+  it.each([
+    [['gd/pl-linear', '--counterexample', '{}'], 'the field "claim" is missing'],
+    [['gd/pl-linear', '--counterexample', '{"sed":2}'], 'the field "sed" is unknown'],
+    [['gd/pl-linear', '--counterexample', '3'], 'must be a JSON object'],
+    [['saved.json', 'other.ts'], 'names its theorem'],
+    [[], 'missing required argument'],
+  ])('is refused with the arguments %j', async (args, message) => {
+    const ended = await boundlab(['replay', ...args], emptyFolder());
+    expect(ended).toEqual({ status: 2, stdout: '', stderr: expect.stringContaining(message) });
+  });
+});
 
 describe('a saved counterexample', () => {
   it('is replayed for a theorem file', async () => {

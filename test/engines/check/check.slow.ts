@@ -58,7 +58,7 @@ describe('check', () => {
     const { counterexample } = verdict;
     expect(counterexample).toMatchObject({ claim: 0, digits: 60 });
     expect(Number(counterexample!.measured)).toBeGreaterThan(Number(counterexample!.bound));
-    expect(counterexample!.replay).toMatch(/^boundlab run test\/mine --instance '.*' --set( \w+=\S+)+$/);
+    expect(counterexample!.replay).toMatch(/^boundlab replay test\/mine --counterexample '.*'$/);
     const { T } = counterexample!.params;
     expect(T).toBeLessThanOrEqual(3);
     expect(verdict.claims[0].tightness).toBeGreaterThan(1);

@@ -105,5 +105,5 @@ it.each([
   const underTest = stated({ computation: computation({ run: () => ({ size: 1 }) }), claim: `size <= ${bound}` });
   const { theorem } = underTest;
   const entries = caseEntries(underTest, [theorem.readCase(on({}), 'test')]);
-  expect(testClaim(new TestRunner(underTest, 1, effortOf({})), theorem.claims[0], entries).outcome).toBe(verdict);
+  expect(verdictOf(testClaim(new TestRunner(underTest, 1, effortOf({})), theorem.claims[0], entries))).toBe(verdict);
 });
