@@ -8,22 +8,25 @@ import { hashFiles, listFiles } from './stamps.mjs';
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const FILE = new URL('storedIndex.json', import.meta.url);
 
+const HASH_LENGTH = 12;
+
+/** Each file has its own hash, so that two branches with different theorems change different lines. */
 function hashTheorems() {
   const files = listFiles(ROOT, ['theorems']).filter((file) => !file.includes('.generated.'));
-  return hashFiles(ROOT, files);
+  return files.map((file) => `${file} ${hashFiles(ROOT, [file]).slice(0, HASH_LENGTH)}`);
 }
 
 /** Returns the index, or undefined if a theorem has changed since it was stored. */
 export function readStoredIndex() {
-  const { hash, ...index } = JSON.parse(readFileSync(FILE, 'utf8'));
-  return hash === hashTheorems() ? index : undefined;
+  const { hashes, ...index } = JSON.parse(readFileSync(FILE, 'utf8'));
+  return String(hashes) === String(hashTheorems()) ? index : undefined;
 }
 
 /** Writes one entry to a line, so that a diff shows which theorems have changed. */
 export function storeIndex(index) {
-  const lists = Object.entries(index).map(([name, entries]) => {
+  const lists = Object.entries({ hashes: hashTheorems(), ...index }).map(([name, entries]) => {
     const lines = entries.map((entry) => JSON.stringify(entry));
     return `"${name}": [\n${lines.join(',\n')}\n]`;
   });
-  writeFileSync(FILE, `{\n"hash": "${hashTheorems()}",\n${lists.join(',\n')}\n}\n`);
+  writeFileSync(FILE, `{\n${lists.join(',\n')}\n}\n`);
 }

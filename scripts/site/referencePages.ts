@@ -16,7 +16,7 @@ const CLI_INTRODUCTION = `# Commands
 
 const BUILTINS_INTRODUCTION = `# Built-in names
 
-These are the names that a theorem can use without defining them. \`npm run update -- reference\` generates this page from the output of \`boundlab builtins --json\`.
+These are the names that a theorem can use without defining them. \`npm run update\` generates this page from the output of \`boundlab builtins --json\`.
 Units in brackets are in terms of F (function value) and X (distance).
 
 | Names | Import from |
@@ -75,9 +75,13 @@ function writePage(folder: string, name: string, sections: readonly string[]): v
   writeFileSync(join(folder, name), `${sections.join('\n\n')}\n`);
 }
 
+export function writeBuiltinsPage(folder: string): void {
+  writePage(folder, 'builtins.md', [BUILTINS_INTRODUCTION, ...builtinSections()]);
+}
+
 export function writeCommittedPages(folder: string): void {
   writePage(folder, 'cli.md', [CLI_INTRODUCTION, ...helpSections()]);
-  writePage(folder, 'builtins.md', [BUILTINS_INTRODUCTION, ...builtinSections()]);
+  writeBuiltinsPage(folder);
   writePage(folder, 'errata.md', errataSections());
 }
 

@@ -48,8 +48,11 @@ it('has the API of the committed report (`npm run update -- reference` updates i
       : promised.flatMap(describeExport);
     return lines.length > 0 ? `# ${name}\n\n${lines.join('\n')}\n` : [];
   });
-  // A new theorem or assumption does not change the API.
-  const report = sections.join('\n').replace(/"[^"]+"(?: \| "[^"]+"){50,}/g, '(built-in names)');
+  // A new theorem, assumption or row of the survey does not change the API.
+  const report = sections
+    .join('\n')
+    .replace(/"[^"]+"(?: \| "[^"]+"){50,}/g, '(built-in names)')
+    .replace(/`[\w:-]+:\$\{string\}`(?: \| `[\w:-]+:\$\{string\}`){50,}/g, '(further rates of cells)');
   await expect(report).toMatchFileSnapshot('api-report.txt');
 });
 

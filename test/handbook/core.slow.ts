@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { findClaim } from '../../src/api/experiments/declaredExperiments.js';
+import { listPositions } from '../../src/api/survey/rows.js';
 import { listSurvey } from '../../src/api/survey/theorems.js';
 import { mathml } from '../../src/common/mathml.js';
 import { testClaim } from '../../src/engines/testing/testClaim.js';
@@ -47,6 +48,11 @@ it('can typeset the formulas of every summary', () => {
     expect(parts.length % 2, `${id}: Add the missing dollar sign.`).toBe(1);
     for (const latex of parts.filter((_, i) => i % 2 === 1)) expect(() => mathml(latex), id).not.toThrow();
   }
+});
+
+it('has every theorem of the survey in the core', () => {
+  const outside = listPositions().filter(({ id }) => ids.includes(id) && !core.includes(id));
+  expectNone(outside, "Add `tier: 'core'` as the last field, since the survey shows the theorem.");
 });
 
 describe('the standing of a claim', () => {

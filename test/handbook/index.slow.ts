@@ -1,9 +1,24 @@
 /** Tests the committed index, from which a new clone answers `list` without parsing a theorem. */
 import { expect, it } from 'vitest';
 import { readStoredIndex } from '../../scripts/build/storedIndex.mjs';
+import { currentReadme } from '../../scripts/results/readme.js';
 import { buildIndex } from '../../src/api/catalog/buildIndex.js';
+import { findables } from '../../src/api/catalog/findables.js';
+import { read } from '../docs/pages.js';
+import { library } from '../support/library.js';
 
-const ADVICE = 'Run npm run update -- reference.';
+const ADVICE = 'Run npm run update -- ID, for the theorems that you changed.';
+
+it('has the numbers in the README that npm run update writes', () => {
+  const wordsOf = (text: string): string[] => text.split(/\s+/);
+  expect(wordsOf(read('README.md')), ADVICE).toEqual(wordsOf(currentReadme(readStoredIndex() ?? buildIndex())));
+});
+
+it('has no entry that depends on another theorem', () => {
+  const { 'gd/pl-linear': _, ...others } = library.theorems;
+  const id = 'gd/convex-last-iterate-exact';
+  expect(findables({ ...library, theorems: others })(id)).toEqual(findables(library)(id));
+});
 
 it('stores the index of the current theorems, as the current program computes it', () => {
   const stored = readStoredIndex();

@@ -17,7 +17,7 @@ import { afterAll, beforeAll, expect } from 'vitest';
 import type { Ended } from '../cli/boundlab.js';
 
 const NOT_COPIED =
-  /^(\..*|node_modules|dist|report|release|scripts\/tools|docs\/(\.vitepress|reference\/(api|schemas\.md)))$/;
+  /^(\.(?!gitignore$).*|node_modules|dist|report|release|scripts\/tools|docs\/(\.vitepress|reference\/(api|schemas\.md)))$/;
 
 export class RepositoryCopy {
   folder = '';

@@ -127,7 +127,8 @@ const cells = listLeadingRates(selectedRows);
 
 describe.each(cells)('the order $order of $method, $setting', (cell) => {
   it('is that of the bound', () => {
-    expect(findDeviation(cell, cell.order)).toBeUndefined();
+    const deviation = findDeviation(cell, cell.order);
+    expect(deviation, `Correct the field \`order\`: ${deviation}.`).toBeUndefined();
   });
 });
 

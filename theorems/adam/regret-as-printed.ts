@@ -79,4 +79,5 @@ export default theorem({
   notes:
     'The losses and the projection are those of Reddi et al., whose lower bound without bias correction is ' +
     '`adam/reddi-online-counterexample`.',
+  tier: 'core',
 });

@@ -60,4 +60,5 @@ export default theorem({
     'beta2 is close enough to 1. We could not consult their threshold and constants, so this bound is our own, for ' +
     'independent samples of bounded variance and epsilon = 0. The term in sigma is necessary: see ' +
     'adam/reddi-stochastic-counterexample.',
+  tier: 'core',
 });

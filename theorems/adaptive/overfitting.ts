@@ -84,6 +84,7 @@ export default theorem({
   notes:
     'The methods use exact gradients and no damping. The source states the limit, and its proof shows that every ' +
     'iterate has equal weights. The tests use small step sizes, for which the common weight stays positive.',
+  tier: 'core',
 });
 
 /** Builds the least-squares problem of the source. */

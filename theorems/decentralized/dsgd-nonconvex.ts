@@ -56,6 +56,7 @@ export default theorem({
   notes:
     'This is the case of the source with one local step and no auxiliary variables. The nodes mix after the step. ' +
     'For mixing before the step, see decentralized/d-psgd.',
+  tier: 'core',
 });
 
 /** Two nodes with the loss x^2/2, which average exactly. */

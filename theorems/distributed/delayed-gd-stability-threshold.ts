@@ -71,4 +71,5 @@ export default theorem({
   notes:
     'On a general quadratic, the result applies to each eigenvalue h of the Hessian separately. The largest ' +
     'eigenvalue determines the threshold.',
+  tier: 'core',
 });

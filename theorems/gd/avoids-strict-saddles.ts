@@ -105,4 +105,5 @@ export default theorem({
     'iterates stay near the saddle point have measure zero; for this the source cites the stable manifold theorem. ' +
     'If the step size is so small that a step is a diffeomorphism, the same holds for the initial points whose ' +
     'iterates arrive there later. This extension is not claimed here.',
+  tier: 'core',
 });

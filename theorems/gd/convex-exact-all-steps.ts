@@ -84,4 +84,5 @@ export default theorem({
   notes:
     'A Huber function attains the first term, and a quadratic the second. The best step size for a given horizon ' +
     'makes them equal. The bound was conjectured in 2014 and proved in 2024.',
+  tier: 'core',
 });

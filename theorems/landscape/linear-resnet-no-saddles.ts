@@ -57,6 +57,7 @@ export default theorem({
   notes:
     'The source has any depth N, and this file has N = 3. The error vanishes at a critical point, so it is a global ' +
     'minimizer.',
+  tier: 'core',
 });
 
 function scalarLayers(a: number) {

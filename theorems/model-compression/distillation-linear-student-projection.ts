@@ -91,6 +91,7 @@ export default theorem({
     'The loss is the cross-entropy to the teacher’s probabilities; the source has the limit of gradient flow. ' +
     'The transfer risk is the probability that the teacher and its projection onto m random inputs predict different ' +
     'labels for a new input.',
+  tier: 'core',
 });
 
 /** Two inputs at almost 50 degrees on either side of the teacher. */

@@ -63,6 +63,7 @@ export default theorem({
   notes:
     'The relative error of layer l is e_l = |U_l|/|W_l| in spectral norms. The perturbation U_l is arbitrary, so ' +
     'the bound covers both pruning and rounding.',
+  tier: 'core',
 });
 
 /** k identity layers, each multiplied by 1 + share. */

@@ -135,4 +135,5 @@ export default theorem({
     'The error is the mean squared error of a neuron’s output. Every positive definite H has such a factorization, ' +
     'and for strongly correlated inputs tr(D) can be far below tr(H). The random weights are independent and uniform ' +
     'on N equally spaced points between two integers. As N grows, this tends to the uniform distribution of the source.',
+  tier: 'core',
 });

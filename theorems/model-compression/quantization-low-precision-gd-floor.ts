@@ -75,6 +75,7 @@ export default theorem({
     'The steps are x+ = Q(x - eta ∇f(x)), where Q rounds each weight up or down to the grid, at random and without ' +
     'bias. With rounding to nearest, the method stalls at any point where all coordinates of the step are below q/2, ' +
     'however far it is from the minimizer.',
+  tier: 'core',
 });
 
 /** The function |x| from 1, with the grid spacing s*D and the step size c*D/G. */

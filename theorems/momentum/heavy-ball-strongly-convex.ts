@@ -45,4 +45,5 @@ export default theorem({
       reason: 'with the parameters that are optimal for quadratics, the iterates approach a cycle',
     },
   },
+  tier: 'core',
 });

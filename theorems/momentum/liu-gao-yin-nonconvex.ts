@@ -74,4 +74,5 @@ export default theorem({
   notes:
     'The momentum is a moving average: m+ = beta m + (1 - beta) g and x+ = x - alpha m+. The bound is that of the ' +
     'source, but we allow larger step sizes.',
+  tier: 'core',
 });

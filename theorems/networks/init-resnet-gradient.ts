@@ -63,4 +63,5 @@ export default theorem({
     'This is the model res-1 of the source. ' +
     'The source multiplies J - I by the direction of the output gradient, which it assumes to be isotropic. The mean ' +
     'over that direction is the squared Frobenius norm divided by d.',
+  tier: 'core',
 });

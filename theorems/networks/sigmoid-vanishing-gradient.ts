@@ -54,4 +54,5 @@ export default theorem({
     },
   },
   testRanges: { N: '1..6', d: '1..3', x: '[-2, 2]^d', W: '[-4, 4]^(N x d x d)', b: '[-2, 2]^(N x d)' },
+  tier: 'core',
 });

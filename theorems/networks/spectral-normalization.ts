@@ -36,6 +36,7 @@ export default theorem({
     },
   },
   testRanges: { N: '1..4', d: '1..3', x: '[-3, 3]^d', y: '[-3, 3]^d', W: '[-2, 2]^(N x d x d)' },
+  tier: 'core',
 });
 
 /** Two layers of rank one, and two inputs along their singular vector. */

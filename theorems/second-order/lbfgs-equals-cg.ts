@@ -83,4 +83,5 @@ export default theorem({
   notes:
     'The initial matrix is the identity. The coordinates are those of the eigenvectors of the Hessian, and the ' +
     'minimizer is 0. The eigenvalues are distinct, so all n steps are needed.',
+  tier: 'core',
 });

@@ -94,6 +94,7 @@ export default theorem({
     'Each noise term enters the average with a weight of at most 1/((k + 1) lambda), and the initial value with a ' +
     'weight of at most min(1, 1/((k + 1) alpha lambda)). By Jensen’s inequality, the contribution of the noise is ' +
     'also at most the noise floor.',
+  tier: 'core',
 });
 
 function scalarQuadratic() {

@@ -48,4 +48,5 @@ export default theorem({
   notes:
     'The upper bounds of `sharpness/entropy-sgd` also hold for a method without thermal noise. This lower bound does ' +
     'not.',
+  tier: 'core',
 });

@@ -31,4 +31,5 @@ export default theorem({
 
   notes:
     'The upper bounds of `sharpness/lpf-sgd` also hold for a method without perturbations. This lower bound does not.',
+  tier: 'core',
 });

@@ -36,4 +36,5 @@ export default theorem({
   testRanges: { x0: '[-1, 0]^2' },
 
   notes: VALLEY_NOTES,
+  tier: 'core',
 });

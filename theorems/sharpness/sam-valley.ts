@@ -31,4 +31,5 @@ export default theorem({
   testRanges: { eta: '[0.01, 1]', x0: '[-1, 1]^2' },
 
   notes: VALLEY_NOTES,
+  tier: 'core',
 });

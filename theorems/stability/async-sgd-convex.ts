@@ -39,4 +39,5 @@ export default theorem({
     'initial point that contains the minimizer of the risk. Subtracting its minimum from each loss makes it ' +
     'nonnegative, and the least risk is then at most S. The delay term does not decrease with n, and the bound ' +
     'exceeds the trivial one, r^2, unless the step size is small.',
+  tier: 'core',
 });

@@ -1,4 +1,6 @@
 /** The searchable texts of a theorem or of a built-in name, with the most informative fields first. */
+
+import type { Rarity } from './rarityScore.js';
 export interface Findable {
   readonly id: string;
   readonly title: string;
@@ -21,6 +23,6 @@ export interface Findable {
   readonly area?: string;
   /** The titles of the papers, the summaries of the claims, and the titles of the measures. */
   readonly about?: string;
-  /** How specialized it is; see `rarityScore.ts`. Among equally good matches, the lowest score ranks first. */
-  readonly bits?: number;
+  /** How specialized it is. Among equally good matches, the least specialized ranks first. */
+  readonly rarity?: Rarity;
 }

@@ -3,18 +3,24 @@
 import { mathText } from '../../common/mathText.js';
 import { citation } from '../../model/definitions/reference.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
-import type { Library } from '../../model/simulation/registry.js';
-import { listPositions } from '../survey/rows.js';
+import { claimText } from '../../model/simulation/describe.js';
+import { candidates, type Library } from '../../model/simulation/registry.js';
+import { listCells, listPositions } from '../survey/rows.js';
 import { analyzedMethods, surveyMethods } from './analyzedMethods.js';
 import { areasOf } from './areas.js';
 import { boundsText, kindsText } from './claims.js';
 import type { Findable } from './findable.js';
-import { rarityScores } from './rarityScore.js';
+import { bitsOf, type Rarity } from './rarityScore.js';
 import { SURVEY_SOURCES } from './surveySources.js';
+
+/** Bits that rank a theorem of the supplement behind one of the core that matches a query about as well. */
+const SUPPLEMENT_BITS = 20;
+/** A theorem that a cell of the survey shows gets this many bits less. */
+const CELL_BITS = 10;
 
 /** Returns a function that gives the searchable texts for the id of a theorem. */
 export function findables(library: Library): (id: string) => Findable {
-  const bits = rarityScores(library);
+  const inGrid = new Set(listCells().map(({ theorem }) => theorem));
   const allPositions = listPositions();
   return (id) => {
     const theorem = library.theorems[id];
@@ -40,9 +46,30 @@ export function findables(library: Library): (id: string) => Findable {
         ...claims.flatMap((claim) => claim.summary ?? []),
         ...measures.map((measure) => measure.title),
       ].join('. '),
-      bits: Math.round(10 * bits(id)) / 10,
+      rarity: rarityOf(id, library, inGrid.has(id)),
     };
   };
+}
+
+function rarityOf(id: string, library: Library, isInGrid: boolean): Rarity {
+  const theorem = library.theorems[id];
+  const tested = Object.values(library.scenarios).filter(({ experimentOnly }) => !experimentOnly);
+  let bits = (theorem.tier === 'core' ? 0 : SUPPLEMENT_BITS) - (isInGrid ? CELL_BITS : 0);
+  for (const { axis, scenarios } of candidates(library, theorem, id))
+    bits += bitsOf(scenarios.length, tested.filter((scenario) => scenario.axis === axis).length);
+  // A theorem without a method counts as having a problem, a method and a measured quantity that no other theorem
+  // shares. One about a single function counts as having its own problem and quantity.
+  const ofKind = theorem.method ? (theorem.problem ? 2 : 0) : 3;
+  // Formulas for the parameters of the method count as one more such feature.
+  const unique = ofKind + Number(Object.keys(theorem.methodArguments).length > 0);
+  const year = citation(theorem.sources[0] ?? '', library.works).work?.year;
+  return { bits: Math.round(10 * bits) / 10, features: featuresOf(theorem), unique, year };
+}
+
+/** Lists the method, and the symbols of the first claim. */
+function featuresOf({ method, claims: [claim] }: Theorem): string[] {
+  const symbols = new Set(claim && claimText(claim).match(/\b[a-zA-Z]\w*\b(?!\()/g));
+  return [...(method ? [method.title] : []), ...symbols];
 }
 
 /** Returns the name of a theorem's method. An inline update rule has none: its title is its formula. */

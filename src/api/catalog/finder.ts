@@ -8,6 +8,7 @@
 
 import MiniSearch from 'minisearch';
 import { type Indexed, WEIGHTS } from './indexed.js';
+import { rarityScores } from './rarityScore.js';
 import { methodKey, type Phrase, pairsOf, phrasesIn } from './terms.js';
 
 /**
@@ -33,7 +34,7 @@ const isWord = (term: string): boolean => /^[a-z]{3,}$/.test(term);
  */
 export class Finder {
   private readonly terms = new Set<string>();
-  private readonly index = new MiniSearch<Indexed>({
+  private readonly index = new MiniSearch<Indexed & { readonly bits: number }>({
     fields: Object.keys(WEIGHTS),
     storeFields: ['bits'],
     tokenize: (text) => text.split(' '),
@@ -52,7 +53,8 @@ export class Finder {
   });
 
   constructor(private readonly theorems: readonly Indexed[]) {
-    this.index.addAll(theorems);
+    const score = rarityScores(theorems.flatMap(({ rarity }) => rarity ?? []));
+    this.index.addAll(theorems.map((theorem) => ({ ...theorem, bits: theorem.rarity ? score(theorem.rarity) : 0 })));
   }
 
   /**

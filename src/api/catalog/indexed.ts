@@ -28,7 +28,8 @@ const SECONDARY_FIELDS: readonly TextField[] = ['summary', 'about'];
  * The terms of each field, separated by spaces. The build stores them, so that a search need not tokenize the handbook.
  */
 export type Indexed = Readonly<Partial<Record<TextField, string>>> &
-  Required<Pick<Findable, 'id' | 'bits' | 'analyzes' | 'surveyMethods'>> & {
+  Pick<Findable, 'rarity'> &
+  Required<Pick<Findable, 'id' | 'analyzes' | 'surveyMethods'>> & {
     /** The whole name of its method, which tells a method from its variants. */
     readonly methodName?: string;
   };
@@ -39,7 +40,7 @@ export type Indexed = Readonly<Partial<Record<TextField, string>>> &
  */
 const COMMON = new Set(phrasesIn('converge').flatMap(({ stems, meanings }) => [...stems, ...meanings]));
 
-export function toIndexEntry({ id, bits = 0, analyzes = [], surveyMethods = [], ...texts }: Findable): Indexed {
+export function toIndexEntry({ id, rarity, analyzes = [], surveyMethods = [], ...texts }: Findable): Indexed {
   const seenTerms = new Set<string>();
   const fields = Object.keys(WEIGHTS).flatMap((name) => {
     const field = name as TextField;
@@ -54,7 +55,7 @@ export function toIndexEntry({ id, bits = 0, analyzes = [], surveyMethods = [], 
   });
   return {
     id,
-    bits,
+    rarity,
     analyzes: analyzes.map(methodKey),
     surveyMethods: surveyMethods.map(methodKey),
     methodName: texts.method && methodKey(texts.method),

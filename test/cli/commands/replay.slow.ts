@@ -41,7 +41,7 @@ describe('a counterexample without a file', () => {
     ['an O(...) claim', 'gap = O(L*D^2/k^2)', { maxConstant: 10 }],
   ])('to %s is repeated by the command that the library gives', async (_, claim, options) => {
     const folder = emptyFolder();
-    const spec = { ...FIELDS, claim: ['gap <= L*D^2', claim] };
+    const spec = { ...FIELDS, claims: { loose: { claim: 'gap <= L*D^2' }, tooSmall: { claim } } };
     const source = `import { theorem } from 'boundlab';\nexport default theorem(${JSON.stringify(spec)});`;
     writeText(folder, 'FILE.ts', source);
     const found = check(theorem(spec), { quick: true, ...options }).counterexample!;

@@ -1,0 +1,46 @@
+/** Writes the numbers of theorems, methods and bounds into the sentences of the README. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import type { HandbookIndex } from '../../src/api/list.js';
+import { isMethodRow, selectRows } from '../../src/api/survey/rows.js';
+import { listSurvey, methodsWithOnlyOurBounds } from '../../src/api/survey/theorems.js';
+import { runNode } from './steps.js';
+
+/** Lists each generated part of the README: the words before it, its current text, and the words after it. */
+function generatedParts({ theorems }: HandbookIndex): [before: string, value: number | string, after: string][] {
+  const compared = theorems.filter(({ claims, otherClaims }) =>
+    [...claims, ...otherClaims].some(({ standing }) => standing?.seen),
+  );
+  const cells = listSurvey().filter((claim) => 'principal' in claim);
+  const published = cells.filter(({ standing }) => standing === 'published');
+  return [
+    ['It includes', theorems.length, 'theorems'],
+    ['decentralized SGD.', compared.length, 'of them have'],
+    ['measures the rates of', selectRows([]).filter(isMethodRow).length, 'methods'],
+    ['Of the', cells.length, 'bounds in the grid'],
+    ['in the grid,', published.length, 'are published'],
+    ['are published and', cells.length - published.length, 'are ours'],
+    ['are ours. For', cells.filter(({ origin }) => origin === 'attributed').length, 'of the published ones'],
+    ['own papers, for', methodsWithOnlyOurBounds(), '.'],
+  ];
+}
+
+/** Returns a pattern for some words, which may be on several lines. */
+const patternOf = (words: string): string => words.replaceAll('.', '\\.').replaceAll(' ', '\\s+');
+
+/** Returns the README with current numbers. It throws if a sentence with one of them was reworded. */
+export function currentReadme(index: HandbookIndex): string {
+  let text = readFileSync('README.md', 'utf8');
+  for (const [before, value, after] of generatedParts(index)) {
+    const old = typeof value === 'number' ? '\\d+' : '[^.]+';
+    const part = new RegExp(`(?<=${patternOf(before)}\\s+)(?=\\S)${old}(?=\\s*${patternOf(after)})`);
+    if (!part.test(text))
+      throw new Error(`README.md lacks the words "${before} ... ${after}". Adapt scripts/results/readme.ts.`);
+    text = text.replace(part, () => String(value));
+  }
+  return text;
+}
+
+export function writeReadme(index: HandbookIndex): void {
+  writeFileSync('README.md', currentReadme(index));
+  runNode(['scripts/lint/format.mjs', 'README.md']);
+}
