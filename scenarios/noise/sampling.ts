@@ -48,7 +48,13 @@ export const boundedSampling = noise({
  */
 export const boundedVarianceSampling = noise({
   title: 'Uniform sampling of one component with bounded variance',
-  satisfies: ['unbiased', 'uniform-sampling', 'bounded-variance(sigma2)', 'bounded-second-moment(G)'],
+  satisfies: [
+    'unbiased',
+    'uniform-sampling',
+    'bounded-variance(sigma2)',
+    'bounded-second-moment(G)',
+    'second-moment-growth(0, 1, sigma2)',
+  ],
   needs: ['finite-sum', 'dissimilarity'],
   instance: record({}),
   build: (_instance, problem) => ({

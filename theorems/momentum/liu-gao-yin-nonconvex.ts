@@ -26,6 +26,13 @@ export default theorem({
   claim: 'E[meanGradSquared] <= start + noise when k >= 1',
 
   source: 'liu2020momentum, Theorem 1',
+  provenance: {
+    derived:
+      'Let V = gap + b <∇f(x), x - x-> + c |x - x-|^2, with b = beta/(1 - beta) and c = L beta (1 + 5 beta + ' +
+      '2 beta^2)/(4 (1 + beta) (1 - beta)^2). Add the interpolation inequalities at (x+, x) and at (x, x+), with the ' +
+      'weights 1 + b and b, and bound the variance: then E[V+] <= V - alpha (|∇f(x)|^2 - noise)/2. V starts at Delta, ' +
+      'and V >= 0 since |∇f(x)|^2 <= 2 L gap. Sum over the iterations.',
+  },
 
   proofIdea:
     'The Lyapunov function is the gap plus multiples of $\\|x_k - x_{k-1}\\|^2$ and ' +

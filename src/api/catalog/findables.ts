@@ -2,10 +2,11 @@
 
 import { mathText } from '../../common/mathText.js';
 import { citation } from '../../model/definitions/reference.js';
+import type { SurveyPosition } from '../../model/definitions/surveyPosition.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
 import { claimText } from '../../model/simulation/describe.js';
 import { candidates, type Library } from '../../model/simulation/registry.js';
-import { listCells, listPositions } from '../survey/rows.js';
+import { listPositions } from '../survey/rows.js';
 import { analyzedMethods, surveyMethods } from './analyzedMethods.js';
 import { areasOf } from './areas.js';
 import { boundsText, kindsText } from './claims.js';
@@ -15,12 +16,11 @@ import { SURVEY_SOURCES } from './surveySources.js';
 
 /** Bits that rank a theorem of the supplement behind one of the core that matches a query about as well. */
 const SUPPLEMENT_BITS = 20;
-/** A theorem that a cell of the survey shows gets this many bits less. */
+/** A theorem that leads a cell of the survey gets this many bits less, unless it has a restriction. */
 const CELL_BITS = 10;
 
 /** Returns a function that gives the searchable texts for the id of a theorem. */
 export function findables(library: Library): (id: string) => Findable {
-  const inGrid = new Set(listCells().map(({ theorem }) => theorem));
   const allPositions = listPositions();
   return (id) => {
     const theorem = library.theorems[id];
@@ -46,15 +46,23 @@ export function findables(library: Library): (id: string) => Findable {
         ...claims.flatMap((claim) => claim.summary ?? []),
         ...measures.map((measure) => measure.title),
       ].join('. '),
-      rarity: rarityOf(id, library, inGrid.has(id)),
+      rarity: rarityOf(id, library, positions),
     };
   };
 }
 
-function rarityOf(id: string, library: Library, isInGrid: boolean): Rarity {
+/** The further theorems of a method's row are specialized, and rank like those of the supplement. */
+function bitsInSurvey(positions: readonly SurveyPosition[]): number {
+  const cells = positions.filter((position) => 'principal' in position);
+  const leading = cells.filter(({ principal }) => principal);
+  if (leading.some(({ restriction, order }) => !restriction || order === 'can fail')) return -CELL_BITS;
+  return cells.length > 0 && leading.length === 0 ? SUPPLEMENT_BITS : 0;
+}
+
+function rarityOf(id: string, library: Library, positions: readonly SurveyPosition[]): Rarity {
   const theorem = library.theorems[id];
   const tested = Object.values(library.scenarios).filter(({ experimentOnly }) => !experimentOnly);
-  let bits = (theorem.tier === 'core' ? 0 : SUPPLEMENT_BITS) - (isInGrid ? CELL_BITS : 0);
+  let bits = theorem.tier === 'core' ? bitsInSurvey(positions) : SUPPLEMENT_BITS;
   for (const { axis, scenarios } of candidates(library, theorem, id))
     bits += bitsOf(scenarios.length, tested.filter((scenario) => scenario.axis === axis).length);
   // A theorem without a method counts as having a problem, a method and a measured quantity that no other theorem

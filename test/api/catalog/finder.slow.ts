@@ -20,7 +20,7 @@ const FAILED: Asked = [
   ['Johnson Zhang 2013', /^variance-reduction\/svrg$/],
   ['last iterate SGD', /^sgd\/last-iterate-convex-sqrt-steps$/],
   ['smallest gradient norm nonconvex', /^gd\/nonconvex-min-gradient$/],
-  ['heavy ball', /^momentum\/heavy-ball-quadratic$/],
+  ['heavy ball', /^momentum\/heavy-ball-strongly-convex$/],
   ['SGD', /^sgd\/((convex-lipschitz|smooth-convex)-average|nonconvex)-fixed-step$/],
   ['gradient descent', /^gd\/(convex-last-iterate-exact|strongly-convex-distance)$/],
   ['nesterov', /^momentum\/nesterov-convex$/],
