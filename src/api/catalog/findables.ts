@@ -53,7 +53,7 @@ export function findables(library: Library): (id: string) => Findable {
 
 /** The further theorems of a method's row are specialized, and rank like those of the supplement. */
 function bitsInSurvey(positions: readonly SurveyPosition[]): number {
-  const cells = positions.filter((position) => 'principal' in position);
+  const cells = positions.filter((position) => 'method' in position);
   const leading = cells.filter(({ principal }) => principal);
   if (leading.some(({ restriction, order }) => !restriction || order === 'can fail')) return -CELL_BITS;
   return cells.length > 0 && leading.length === 0 ? SUPPLEMENT_BITS : 0;
