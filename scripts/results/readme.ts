@@ -20,7 +20,7 @@ function generatedParts({ theorems }: HandbookIndex): [before: string, value: nu
     ['in the grid,', published.length, 'are published'],
     ['are published and', cells.length - published.length, 'are ours'],
     ['are ours. For', cells.filter(({ origin }) => origin === 'attributed').length, 'of the published ones'],
-    ['own papers, for', methodsWithOnlyOurBounds(), '.'],
+    ['own papers, for', methodsWithOnlyOurBounds(listSurvey()), '.'],
   ];
 }
 

@@ -1,7 +1,7 @@
 /** Tests the terminal output of `survey` on invented results. */
 
 import { expect, it } from 'vitest';
-import { listPositions, selectRows, surveyKey } from '../../src/api/survey/rows.js';
+import { isMethodRow, listPositions, selectRows, surveyKey } from '../../src/api/survey/rows.js';
 import { listSurveyTasks, type SurveyLine, type SurveyResult } from '../../src/api/survey/survey.js';
 import { writingTo } from '../../src/cli/streams.js';
 import { SurveyReport } from '../../src/cli/surveyReport.js';
@@ -138,7 +138,8 @@ it('prints the whole survey on one screen, of which the README shows a part', ()
     seed: 1,
   }));
   const lines = print(rows, stored as SurveyLine[]).text.split('\n');
-  expect(lines.length).toBeLessThanOrEqual(45);
+  // A new method adds its own line. Nothing else may grow.
+  expect(lines.length - rows.filter(isMethodRow).length).toBeLessThanOrEqual(15);
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
   const [, excerpt] = /```text\n( +strongly convex .*?)\n```/s.exec(read('README.md'))!;
   expect(lines).toEqual(expect.arrayContaining(excerpt.split('\n').filter((line) => line !== '...')));

@@ -117,18 +117,14 @@ it('gives a counterexample that can be replayed', () => {
   expect(replay(isolated, check(isolated, { quick: true }).counterexample!).verdict).toBe('violated');
 });
 
-it('makes the fast-check property of a broken method fail', () => {
-  const { errorInstance } = fc.check(property(broken('distributed/fedavg-strongly-convex')), { seed: 1, numRuns: 10 });
-  expect(String(errorInstance)).toContain('violated');
-});
-
-it('searches long runs when fast-check runs a draw, and repeats the search from that draw', () => {
-  const subject = property(broken('distributed/fedavg-strongly-convex'));
-  const [draw] = fc.sample(subject, { seed: 1, numRuns: 10 })[9];
-  expect(draw).toHaveProperty('searchSeed');
-  const { errorInstance, numShrinks } = fc.check(subject, { examples: [[draw]], numRuns: 1 });
+it('makes the fast-check property of a broken method fail, on a draw that repeats the search', () => {
+  const subject = broken('distributed/fedavg-strongly-convex');
+  const { errorInstance, counterexample, numShrinks } = fc.check(property(subject), { seed: 1, numRuns: 10 });
   expect(String(errorInstance)).toMatch(/violated.*The search of long runs failed on/s);
+  expect(counterexample![0]).toHaveProperty('searchSeed');
   expect(numShrinks).toBe(0);
+  const repeated = fc.check(property(subject), { examples: [counterexample!], numRuns: 1 });
+  expect(String(repeated.errorInstance)).toBe(String(errorInstance));
 });
 
 it('reports the longest horizon and the most workers', () => {
