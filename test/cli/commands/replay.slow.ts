@@ -37,17 +37,20 @@ describe('a counterexample without a file', () => {
   const FIELDS = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L' } as const;
 
   it.each([
-    ['an ordinary claim', 'gap <= L*D^2/9', {}],
-    ['an O(...) claim', 'gap = O(L*D^2/k^2)', { maxConstant: 10 }],
-  ])('to %s is repeated by the command that the library gives', async (_, claim, options) => {
+    ['an ordinary claim', ['gap <= L*D^2', 'gap <= L*D^2/9'], {}],
+    ['a single O(...) claim', ['gap = O(L*D^2/k^2)'], { maxConstant: 10 }],
+    ['an O(...) claim after another', ['gap <= L*D^2', 'gap = O(L*D^2/k^2)'], { maxConstant: 10 }],
+  ])('to %s is repeated by the command that the library gives', async (_, claims, options) => {
     const folder = emptyFolder();
-    const spec = { ...FIELDS, claims: { loose: { claim: 'gap <= L*D^2' }, tooSmall: { claim } } };
+    const spec = { ...FIELDS, claims: Object.fromEntries(claims.map((claim, i) => [`claim${i}`, { claim }])) };
     const source = `import { theorem } from 'boundlab';\nexport default theorem(${JSON.stringify(spec)});`;
     writeText(folder, 'FILE.ts', source);
     const found = check(theorem(spec), { quick: true, ...options }).counterexample!;
     const ended = await paste(found.replay, folder, '--json');
     expect(ended).toMatchObject({ status: 1, stderr: '' });
-    expect(jsonLines<Replay>(ended)).toMatchObject([{ verdict: 'violated', claim: { index: 1 }, at: found.at }]);
+    expect(jsonLines<Replay>(ended)).toMatchObject([
+      { verdict: 'violated', claim: { index: claims.length - 1 }, at: found.at },
+    ]);
   });
 
   it('is repeated by the command that worst-case prints', async () => {
