@@ -12,17 +12,18 @@ import {
   comparisonRecords,
 } from '../../model/simulation/comparisonRecords.js';
 import { claimStatement, claimText } from '../../model/simulation/describe.js';
-import { type EffortOptions, effortOf, type Level } from '../../model/simulation/effort.js';
+import { type EffortOptions, effortOf } from '../../model/simulation/effort.js';
 import { scenarioLabel, theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import type { Library } from '../../model/simulation/registry.js';
 import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../model/simulation/testRunner.js';
 import { claimNumber, exactTestCase, type UserTestCase } from '../../model/simulation/userTestCase.js';
+import { verdictOf } from './claimResult.js';
 import { decide } from './confirm.js';
 import { hasExactProbability, probabilityText } from './confirmProbability.js';
 import { describeCase } from './describeTestCase.js';
 import { withExplicitConstant } from './scaling/asymptoticStage.js';
 import { testClaim } from './testClaim.js';
-import type { CaseDescription, Counterexample, Outcome, SampledInterval } from './verdict.js';
+import type { CaseDescription, Outcome, SampledInterval } from './verdict.js';
 
 export interface ReplayOptions extends UserTestCase, EffortOptions {
   /** The indices of the comparison, such as k. Default: the comparison with the largest ratio. */
@@ -34,17 +35,6 @@ export interface ReplayOptions extends UserTestCase, EffortOptions {
   readonly seed?: number;
   /** The constant of an asymptotic claim. */
   readonly constant?: number;
-}
-
-/** The fields of a counterexample that determine its replay. */
-export type ReplayInputs = Pick<
-  Counterexample,
-  'claim' | 'instance' | 'params' | 'at' | 'run' | 'seed' | 'level' | 'runs' | 'outside' | 'constant'
->;
-
-export function replayInputs(counterexample: ReplayInputs): ReplayInputs & { readonly level: Level } {
-  const { claim, instance, params, at, run, seed, level, runs, outside, constant } = counterexample;
-  return { claim, instance, params, at, run, seed, level: level as Level, runs, outside, constant };
 }
 
 /** One comparison in one arithmetic. */
@@ -114,8 +104,17 @@ export function replay(id: string, theorem: Theorem, library: Library, options: 
   const compared = mode && compareAgain(runner, claim, { entry, run, mode, at: options.at });
   const needsSampling = mode === 'probability' && compared?.verdict === 'inconclusive';
   if (compared && !needsSampling) return { ...header, run, ...compared };
-  const { verdict, reason, sampled } = testClaim(runner, claim, [entry]);
-  return { ...header, run: 0, at: options.at ?? {}, verdict, reason, sides: [], sampled: sampled?.intervals };
+  const result = testClaim(runner, claim, [entry]);
+  const { reason, sampled } = result;
+  return {
+    ...header,
+    run: 0,
+    at: options.at ?? {},
+    verdict: verdictOf(result),
+    reason,
+    sides: [],
+    sampled: sampled?.intervals,
+  };
 }
 
 /** Returns how the claim can be compared without sampling, if it can. */
