@@ -1,7 +1,7 @@
 /** Tests the experiments of the survey. survey.slow.ts tests that their stored results are current. */
 
 import { describe, expect, it } from 'vitest';
-import { trustedExperiment } from '../../src/api/experiments/declaredExperiments.js';
+import { auditedExperiment } from '../../src/api/experiments/declaredExperiments.js';
 import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
 import { isMethodRow, listCells, listFindings } from '../../src/api/survey/rows.js';
 import { on } from '../../src/index.js';
@@ -71,7 +71,7 @@ describe.each([...ofMethodsAndGeneralization, ...topicsWithoutAblation])('$row: 
     }
   });
 
-  if (experiment.on && !experiment.model) it('has valid constants', () => auditProblems(trustedExperiment(experiment)));
+  if (experiment.on && !experiment.model) it('has valid constants', () => auditProblems(auditedExperiment(experiment)));
 
   it('has the expected status, with complete curves', () => {
     const result = storedResults.experiments[experiment.row].find(({ headline }) => headline === experiment.headline)!;

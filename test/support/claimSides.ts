@@ -1,6 +1,6 @@
 /** Evaluates a claim on one run. */
 import { expect } from 'vitest';
-import { reduceToClaim } from '../../src/engines/reproduce/definition.js';
+import { reduceToClaim } from '../../src/engines/reproduce/experiment.js';
 import type { CaseInput } from '../../src/model/definitions/caseSpec.js';
 import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { comparer, rowScope } from '../../src/model/simulation/compare.js';

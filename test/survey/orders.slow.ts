@@ -13,9 +13,9 @@ import { cellExperiment } from '../../src/api/experiments/declaredExperiments.js
 import { cellPosition, type GridCell, surveyKey } from '../../src/api/survey/rows.js';
 import { unicodeSymbol } from '../../src/common/greek.js';
 import { readBoundSlope } from '../../src/engines/reproduce/boundDecay.js';
-import { measureDecay } from '../../src/engines/reproduce/decay.js';
-import { type Experiment, showsLinearRate } from '../../src/engines/reproduce/definition.js';
-import { exponentOf } from '../../src/engines/reproduce/fit.js';
+import { type Experiment, showsLinearRate } from '../../src/engines/reproduce/experiment.js';
+import { judgeRate } from '../../src/engines/reproduce/judge.js';
+import { exponentOf } from '../../src/engines/reproduce/statistics.js';
 import { evaluate, freeSymbols } from '../../src/language/ir/formula.js';
 import { buildSetup, measuredSymbols, scopeOf } from '../../src/model/simulation/prepareTestCase.js';
 import { floatField } from '../../src/numerics/spaces/float64.js';
@@ -56,8 +56,8 @@ function evaluateOrder(order: string, values: Values, other = 1): number {
  * independent of the step size and of mu.
  */
 function compareFactors(experiment: Experiment, order: string): number {
-  const { sweep } = measureDecay({ ...experiment, values: [1, 2, 3, 4] }, { seed: 1, runs: 2, report() {} });
-  const scope = sweep.boundScope!;
+  const { sweep } = judgeRate({ ...experiment, values: [1, 2, 3, 4] }, { seed: 1, runs: 2, report() {} });
+  const scope = sweep.samples.at(-1)![0].scope as unknown as Values;
   const quotient = (values: Values): number =>
     readBoundSlope(experiment.claim, values) / Math.log(evaluateOrder(order, { c: 1, ...values, k: 1 }, Number.NaN));
   if (!/c(?![₁₂])/.test(order) || 'c' in scope) return quotient(scope);

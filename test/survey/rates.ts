@@ -1,17 +1,19 @@
 /** Runs the experiments of the survey that measure a rate. */
 import { expect } from 'vitest';
-import { cellExperiment, trustedExperiment } from '../../src/api/experiments/declaredExperiments.js';
+import { auditedExperiment, cellExperiment } from '../../src/api/experiments/declaredExperiments.js';
 import { listCells, surveyRows } from '../../src/api/survey/rows.js';
-import { keepsUp, measureDecay } from '../../src/engines/reproduce/decay.js';
-import type { Experiment } from '../../src/engines/reproduce/definition.js';
+import type { Experiment } from '../../src/engines/reproduce/experiment.js';
+import { judgeRate } from '../../src/engines/reproduce/judge.js';
+import { attainsRate } from '../../src/engines/reproduce/judgment.js';
+import { constantsOf } from '../../src/engines/reproduce/setting.js';
 import type { SurveySetting } from '../../src/model/definitions/surveyPosition.js';
 import type { ExperimentSpec } from '../../src/model/reader/experimentSpec.js';
 
 /** Returns the slopes of the runs and of the bound: exponents, or for a linear rate the logarithms of the factors. */
 export function measure(experiment: Experiment) {
-  const { fit, judgment, sweep } = measureDecay(experiment, { seed: 1, runs: experiment.spec.runs, report() {} });
-  expect(judgment).toSatisfy(keepsUp);
-  return { ...fit, constants: sweep.constants() };
+  const { fit, judgment, sweep } = judgeRate(experiment, { seed: 1, runs: experiment.spec.runs, report() {} });
+  expect(judgment).toSatisfy(attainsRate);
+  return { ...fit, constants: constantsOf(sweep) };
 }
 
 export const measureCell = (method: string, column: SurveySetting) =>
@@ -19,4 +21,4 @@ export const measureCell = (method: string, column: SurveySetting) =>
 
 /** Runs the first sweep of a topic on a given range. */
 export const measureTopic = (topic: string, sweep: ExperimentSpec['sweep']) =>
-  measure(trustedExperiment({ ...surveyRows[topic].sweeps![0], sweep }));
+  measure(auditedExperiment({ ...surveyRows[topic].sweeps![0], sweep }));

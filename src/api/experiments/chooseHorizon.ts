@@ -4,8 +4,8 @@
  */
 
 import type { Control } from '../../common/control.js';
-import { FEWEST_POINTS, showsLinearRate, sweepsIterations } from '../../engines/reproduce/definition.js';
-import type { ChangedExperiment } from '../../engines/reproduce/givenPoints.js';
+import { FEWEST_POINTS, showsLinearRate, sweepsIterations } from '../../engines/reproduce/experiment.js';
+import type { ChangedExperiment } from '../../engines/reproduce/givenExperiment.js';
 import { countPasses, endAtAccuracy, followCurve, withDensePoints } from '../../engines/reproduce/horizon.js';
 import { changeExperiment } from './changeExperiment.js';
 import type { Request } from './problemOfExperiment.js';

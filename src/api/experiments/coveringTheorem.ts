@@ -2,7 +2,7 @@
 
 import { type PlannedJob, planJob } from '../../engines/reproduce/curves/runCurves.js';
 import { findWorkerCount } from '../../engines/reproduce/curves/workerRows.js';
-import { unlessRejected } from '../../engines/reproduce/definition.js';
+import { unlessRejected } from '../../engines/reproduce/experiment.js';
 import { rateClaims } from '../../engines/reproduce/plan.js';
 import { methodSymbols } from '../../engines/reproduce/planRun.js';
 import { RunMonitor } from '../../engines/reproduce/sampleRuns.js';

@@ -3,7 +3,7 @@
 import { InstanceError } from '../../common/errors.js';
 import { formatValues } from '../../common/layout.js';
 import { USUAL_VALUES } from '../../engines/reproduce/curves/usualValues.js';
-import { isStepSize, unlessRejected } from '../../engines/reproduce/definition.js';
+import { isStepSize, unlessRejected } from '../../engines/reproduce/experiment.js';
 import { fromClaim } from '../../engines/reproduce/sharedMeasure.js';
 import { BUILTIN_METHODS } from '../../model/reader/json.js';
 import type { MethodRow } from '../../model/reader/surveyRow.js';

@@ -7,7 +7,8 @@ import { DefinitionError } from '../../common/errors.js';
 import type { Curve } from '../../engines/reproduce/curves/curve.js';
 import type { Job } from '../../engines/reproduce/curves/runCurves.js';
 import { USUAL_WORKERS } from '../../engines/reproduce/curves/trainingRuns.js';
-import { type Experiment, inputAt, showsLinearRate, sweepsIterations } from '../../engines/reproduce/definition.js';
+import { inputAt } from '../../engines/reproduce/declaredExperiment.js';
+import { type DeclaredExperiment, showsLinearRate, sweepsIterations } from '../../engines/reproduce/experiment.js';
 import { withScenario } from '../../engines/reproduce/problem/parts.js';
 import { chooseProblems } from '../../engines/reproduce/problems.js';
 import type { SharedMeasure } from '../../engines/reproduce/sharedMeasure.js';
@@ -26,7 +27,7 @@ import type { ExperimentOptions } from './experimentOptions.js';
 export interface Subject {
   readonly curve: Curve;
   /** The experiment that is written down for its theorem, such as that of a cell. */
-  readonly own?: Experiment;
+  readonly own?: DeclaredExperiment;
   readonly options: ExperimentOptions;
 }
 
@@ -93,7 +94,7 @@ function namedPart(library: Library, { scenario, instance }: ScenarioInstance): 
 }
 
 /** Returns the scenarios and the values that an experiment names at one point. Default: the last point. */
-export function ownCase(own: Experiment | undefined, swept: Readonly<Record<string, number>>) {
+export function ownCase(own: DeclaredExperiment | undefined, swept: Readonly<Record<string, number>>) {
   if (!own) return on();
   const value = swept[own.swept] ?? own.values.at(-1)!;
   return on(inputAt(own.spec, { [own.swept]: value, ...(sweepsIterations(own) && { T: value }) }));

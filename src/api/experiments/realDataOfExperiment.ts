@@ -3,7 +3,7 @@
 import { type Control, reporter } from '../../common/control.js';
 import type { Curve } from '../../engines/reproduce/curves/curve.js';
 import { population } from '../../engines/reproduce/dataProblem.js';
-import type { Experiment } from '../../engines/reproduce/definition.js';
+import type { DeclaredExperiment } from '../../engines/reproduce/experiment.js';
 import { withScenario } from '../../engines/reproduce/problem/parts.js';
 import type { Reproduction } from '../../engines/reproduce/reproduction.js';
 import { isSame } from '../../language/ir/traverse.js';
@@ -52,12 +52,12 @@ const DATA_ADVICE =
 const MODEL_ADVICE = 'Use --model with --data, or give it to Problem.fromData.';
 
 /** Gives an experiment with a `model` the images as its population. Its sweep and its parameters are unchanged. */
-export function moveToImages(experiment: Experiment): Experiment {
+export function moveToImages(experiment: DeclaredExperiment): DeclaredExperiment {
   if (!experiment.spec.model) return experiment;
   const objective = population(loadFashionMnist(), experiment.spec.model);
   const library = withScenario(experiment.underTest.library, objective.scenario.title, objective.scenario);
   const underTest = { ...experiment.underTest, library };
-  const casesAt = (value: number) => [resolveDeclaredCase(underTest, { ...experiment.declaredAt!(value), objective })];
+  const casesAt = (value: number) => [resolveDeclaredCase(underTest, { ...experiment.declaredAt(value), objective })];
   return { ...experiment, underTest, casesAt };
 }
 

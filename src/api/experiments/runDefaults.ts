@@ -6,7 +6,7 @@
  */
 
 import { InstanceError } from '../../common/errors.js';
-import { DEFAULT_RUNS, sweepsIterations } from '../../engines/reproduce/definition.js';
+import { DEFAULT_RUNS, sweepsIterations } from '../../engines/reproduce/experiment.js';
 import { sample } from '../../model/problems/generators.js';
 import type { Scenario } from '../../model/problems/scenario.js';
 import { withDefaults } from '../../model/simulation/bindParameters.js';

@@ -4,6 +4,7 @@
  * The library of theorems is a parameter, so that the page's worker can use this file without loading the bibliography.
  */
 
+import { exceedsBound, failingSides } from '../../engines/reproduce/statistics.js';
 import { hallLower, hallUpper } from '../../engines/testing/statistics/limits.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
@@ -56,9 +57,7 @@ export interface Series {
   };
   /** measured/bound for '<=', bound/measured for '>=', and 1 plus the relative error for an equality. */
   readonly ratio: readonly number[];
-  /**
-   * Rows in which the claim fails: as compared in float64, or with the band of a sampled mean beyond the bound.
-   */
+  /** Rows in which the claim fails: as compared in float64, or for a sampled mean by the test `exceedsBound`. */
   readonly violated: readonly boolean[];
   /** At most `shownRuns` individual runs; empty if there is only one run. */
   readonly runs: readonly (readonly number[])[];
@@ -159,8 +158,13 @@ function toRowSummary({ at, comparison }: ComparisonRecord): RowSummary {
 function meanOf(claim: Claim, compared: readonly ComparisonRecord[]): RowSummary {
   const { sides, summary } = sampledMean(claim, compared);
   const band = compared.length > 1 ? ([hallLower(summary, Z_BAND), hallUpper(summary, Z_BAND)] as const) : undefined;
-  const [above, below] = band ? [band[0] > sides.right, band[1] < sides.right] : [false, false];
-  const violated = claim.is === '<=' ? above : claim.is === '>=' ? below : above || below;
+  const runs = compared
+    .toSorted((a, b) => a.run - b.run)
+    .map(({ comparison: { left, right, outcome } }) => {
+      const excess = claim.is === '>=' ? right - left : left - right;
+      return { x: 0, value: left, bound: right, excess, exceeds: outcome === 'violated' };
+    });
+  const violated = failingSides(claim, runs).some((side) => exceedsBound(side, { kind: 'mean' }));
   return { at: compared[0].at, ...sides, band, violated };
 }
 

@@ -16,7 +16,7 @@ import type { Curve } from '../../engines/reproduce/curves/curve.js';
 import { assumesPenalty, type PlannedJob } from '../../engines/reproduce/curves/runCurves.js';
 import { USUAL_WORKERS } from '../../engines/reproduce/curves/trainingRuns.js';
 import { findWorkerCount } from '../../engines/reproduce/curves/workerRows.js';
-import { sweepsIterations } from '../../engines/reproduce/definition.js';
+import { sweepsIterations } from '../../engines/reproduce/experiment.js';
 import type { Graph } from '../../engines/reproduce/problem/graph.js';
 import { buildPart, hasActivePenalty, type ProblemParts, withGraph } from '../../engines/reproduce/problem/parts.js';
 import { PENALTY_OPTIONS } from '../../engines/reproduce/problem/penalty.js';
@@ -48,7 +48,7 @@ const EXCLUSIVE = [
 const RELATIVE_ERROR = 1e-3;
 
 const isClose = (used: number, value: number): boolean => Math.abs(used - value) <= RELATIVE_ERROR * Math.abs(value);
-const knobsOf = (problem: Problem): readonly string[] => Problem.recipeOf(problem)?.options ?? [];
+const quantitiesOf = (problem: Problem): readonly string[] => Problem.recipeOf(problem)?.options ?? [];
 const symbolOf = (theorem: Theorem, name: string): string => Object.keys(inEngineSymbols(theorem, { [name]: 0 }))[0];
 const workerCountOf = ({ loaded }: Curve): string | undefined => loaded && findWorkerCount(loaded.theorem);
 
@@ -110,7 +110,7 @@ export function listSettings(request: Request, problem: Problem): string[] {
   const sequences = theorem?.proposals.families.map(({ name }) => name) ?? [];
   const workers = workerCountOf(curve) || hasWorkers(curve) ? ['workers'] : [];
   const network = problem.parts.instance.network ? ['network'] : [];
-  const quantities = [...workers, ...network, ...knobsOf(problem)].filter((name) => !whyUnused(request, name));
+  const quantities = [...workers, ...network, ...quantitiesOf(problem)].filter((name) => !whyUnused(request, name));
   return [...new Set([...parameters, ...sequences, ...quantities])];
 }
 
@@ -161,7 +161,7 @@ export function applySettings(request: Request, base: Problem, given: GivenValue
 }
 
 const isQuantity = (problem: Problem, name: string): boolean =>
-  [...knobsOf(problem), 'workers', 'split', 'network', 'batch', 'variance'].includes(name);
+  [...quantitiesOf(problem), 'workers', 'split', 'network', 'batch', 'variance'].includes(name);
 
 function varyProblem(request: Request, problem: Problem, name: string, value: number | string, control?: Control) {
   const where = `set, ${name}`;
@@ -179,7 +179,7 @@ function varyProblem(request: Request, problem: Problem, name: string, value: nu
   if (name === 'workers' && isTrainedOnRing)
     return (shards ? vary(value) : problem).withPart('network', ringOf(library, Number(value)));
   if (name === 'workers' && value === shards?.length) return problem;
-  if (!knobsOf(problem).includes(name))
+  if (!quantitiesOf(problem).includes(name))
     reject(
       where,
       `this problem cannot vary "${name}"`,

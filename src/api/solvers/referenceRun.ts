@@ -1,7 +1,7 @@
 /** Runs the known method with which `compareIterates` compares a solver, and allows for rounding in its iterates. */
 
 import { InstanceError, unsupportedOperation } from '../../common/errors.js';
-import { bindToProblem } from '../../engines/reproduce/curves/methodAlone.js';
+import { bindToProblem } from '../../engines/reproduce/curves/standaloneMethod.js';
 import { methodSymbols } from '../../engines/reproduce/planRun.js';
 import { evaluate, freeSymbols } from '../../language/ir/formula.js';
 import type { Theorem } from '../../model/definitions/theorem.js';

@@ -4,7 +4,7 @@ import { InstanceError } from '../../common/errors.js';
 import { formatNumber } from '../../common/layout.js';
 import { prepare } from '../../model/simulation/prepareRuns.js';
 import { seededStreams } from '../../numerics/random.js';
-import { CostMeter, type CostUnit, type Prices } from './cost.js';
+import { CostMeter, type CostUnit, type OracleCosts } from './cost.js';
 import { expectFeasibleLoops, findInnerLoops, type InnerLoops } from './innerLoops.js';
 import type { RunPlan } from './planRun.js';
 
@@ -15,7 +15,7 @@ export interface Budget {
 }
 
 /** The cost of a method grows by `increment` in every `period` iterations, and is `cost` after `iteration`. */
-export interface Pace {
+export interface CostGrowth {
   readonly iteration: number;
   readonly cost: number;
   readonly increment: number;
@@ -24,11 +24,11 @@ export interface Pace {
   readonly lastIncrement?: number;
 }
 
-/** The horizon with which a pace is first measured. */
+/** The horizon with which the growth of the cost is first measured. */
 const PILOT_STEPS = 1000;
 /** A pilot run ends when its cost has grown this often. The first iteration may also pay for an initialization. */
 const INCREMENTS = 3;
-/** The parameters of a theorem depend on the horizon, and its pace on them, so the horizon is found by iteration. */
+/** The parameters of a theorem depend on the horizon, and its cost on them, so the horizon is found by iteration. */
 const ROUNDS_OF_PLANNING = 4;
 /** The search for a horizon ends here. A run of this length is rejected for its memory. */
 const MAX_HORIZON = 5e6;
@@ -38,10 +38,10 @@ const MAX_HORIZON = 5e6;
  *
  * @throws {@link InstanceError} if the cost does not grow in this unit.
  */
-export function measurePace(plan: RunPlan, prices: Prices, unit: CostUnit): Pace {
+export function measureCostGrowth(plan: RunPlan, oracleCosts: OracleCosts, unit: CostUnit): CostGrowth {
   const { underTest, testCase, isGossip } = plan;
   expectFeasibleLoops(plan, INCREMENTS);
-  const meter = new CostMeter(prices, isGossip);
+  const meter = new CostMeter(oracleCosts, isGossip);
   const theorem = { ...underTest.theorem, method: meter.watch(underTest.theorem.method!), measures: [meter.clock] };
   const T = underTest.mentioned.has('T') ? testCase.parameters.T : Math.max(PILOT_STEPS, testCase.parameters.T);
   const prepared = prepare(
@@ -73,24 +73,24 @@ export function measurePace(plan: RunPlan, prices: Prices, unit: CostUnit): Pace
 }
 
 /** Returns the last iteration whose cost is within the budget. */
-function horizonFor({ iteration, cost, increment, period }: Pace, amount: number): number {
+function horizonFor({ iteration, cost, increment, period }: CostGrowth, amount: number): number {
   // A fraction of a pass has rounding errors.
   const periods = Math.floor((amount - cost) / increment + 1e-9);
   return Math.round(iteration + (periods + 1) * period) - 1;
 }
 
 /** Returns the same if the length of the inner loops varies. The cost of an iteration is affine in that length. */
-function horizonWithLoops(pace: Pace, { lengthAt }: InnerLoops, amount: number): number {
-  const { iteration, increment, lastIncrement = increment } = pace;
+function horizonWithLoops(growth: CostGrowth, { lengthAt }: InnerLoops, amount: number): number {
+  const { iteration, increment, lastIncrement = increment } = growth;
   const length = lengthAt(iteration - 1);
   const slope = (2 * (lastIncrement - increment)) / (length - lengthAt(iteration - 2));
   // If the pilot does not show the slope, all cost is attributed to the loops.
-  const price = slope >= 0 && slope * length <= lastIncrement ? slope : lastIncrement / Math.max(1, length);
-  const costAt = (k: number): number => lastIncrement + price * (lengthAt(k) - length);
+  const innerCost = slope >= 0 && slope * length <= lastIncrement ? slope : lastIncrement / Math.max(1, length);
+  const costAt = (k: number): number => lastIncrement + innerCost * (lengthAt(k) - length);
   // A fraction of a pass has rounding errors.
   const limit = amount * (1 + 1e-9);
   let T = iteration;
-  let { cost } = pace;
+  let { cost } = growth;
   while (cost > limit && T > 0) cost -= costAt(--T);
   while (cost + costAt(T) <= limit && T < MAX_HORIZON) cost += costAt(T++);
   return T;
@@ -101,17 +101,22 @@ function horizonWithLoops(pace: Pace, { lengthAt }: InnerLoops, amount: number):
  *
  * @throws {@link InstanceError} if it does not pay for one iteration.
  */
-export function planWithin(planFor: (T: number) => RunPlan, prices: Prices, { unit, amount }: Budget): RunPlan {
+export function planWithin(
+  planFor: (T: number) => RunPlan,
+  oracleCosts: OracleCosts,
+  { unit, amount }: Budget,
+): RunPlan {
   if (unit === 'iterations') return planFor(amount);
   let plan = planFor(PILOT_STEPS);
   for (let round = 0; round < ROUNDS_OF_PLANNING; round++) {
-    const pace = measurePace(plan, prices, unit);
+    const growth = measureCostGrowth(plan, oracleCosts, unit);
     const loops = findInnerLoops(plan);
-    const T = loops?.isVarying && pace.period === 1 ? horizonWithLoops(pace, loops, amount) : horizonFor(pace, amount);
+    const T =
+      loops?.isVarying && growth.period === 1 ? horizonWithLoops(growth, loops, amount) : horizonFor(growth, amount);
     if (T < 1 && (round > 0 || !plan.isTuned))
       throw new InstanceError({
         where: unit,
-        problem: `one iteration of ${plan.underTest.id} costs about ${formatNumber(pace.increment, 3)} ${unit}`,
+        problem: `one iteration of ${plan.underTest.id} costs about ${formatNumber(growth.increment, 3)} ${unit}`,
         advice: `Allow more than ${formatNumber(amount, 3)}, or set the length of an inner loop with at(...).`,
       });
     if (T === plan.testCase.parameters.T) break;

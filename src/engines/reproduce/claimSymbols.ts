@@ -42,13 +42,13 @@ function findEquation(theorem: Theorem, symbol: string): string | undefined {
   return lines?.join(', ') ?? (rule?.kind === 'formula' ? parameterText(symbol, rule, notation) : undefined);
 }
 
-/** Only the handbook names its parameters by the standard table. A user's `rho` or `beta` can mean anything. */
+/** Returns the standard meaning of a symbol. A parameter of a user, such as `rho` or `beta`, has none. */
 function standardMeaning({ id, theorem, library }: TheoremUnderTest, symbol: string): string | undefined {
   const isDeclared = Object.hasOwn(theorem.parameters, symbol) && !COUNTS.includes(symbol);
   return isDeclared && library.userTheorems?.includes(id) ? undefined : standardSymbol(symbol, {})?.description;
 }
 
-/** The standard meaning comes last, because mu is not a constant of strong convexity under `pl(mu)`. */
+/** Describes a symbol. Its standard meaning comes last: under `pl(mu)`, mu is not the strong convexity. */
 function describeSymbol(underTest: TheoremUnderTest, claim: Claim, symbol: string): string | undefined {
   const { symbolInfo, measures, assumptions, method, parameters } = underTest.theorem;
   const given = ownValue(symbolInfo, symbol)?.description;

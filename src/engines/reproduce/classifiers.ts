@@ -101,7 +101,7 @@ function crossEntropy(logits: Float64Array, label: number, weight: number): numb
   return weight * (Math.log(total) - ofLabel);
 }
 
-/** Multinomial logistic regression, started at 0. */
+/** Builds multinomial logistic regression, started at 0. */
 export function logisticRegression({ rows, labels, classes }: LabeledData): Classifier {
   const d = rows[0].length;
   return {
@@ -124,9 +124,7 @@ export function logisticRegression({ rows, labels, classes }: LabeledData): Clas
   };
 }
 
-/**
- * A network with one layer of tanh units, started at normal weights that give every unit an input of variance about 1.
- */
+/** Builds a network with one layer of tanh units. Its normal weights give each unit an input of variance about 1. */
 export function tanhNetwork({ rows, labels, classes }: LabeledData, width: number, random: Stream): Classifier {
   const d = rows[0].length;
   const offset = width * d;

@@ -21,7 +21,7 @@ import { gradientsPerIteration } from './probes.js';
 /** The number of iterations that the statistical test of one excess may use. */
 const SAMPLED_STEPS = 1e6;
 /** The number of partial derivatives in the longest run that is repeated in high precision. */
-const PRECISE_WORK = 150_000;
+const PRECISE_DERIVATIVES = 150_000;
 /** A smaller test case must exceed its bound by this factor, or a statistical test would need many runs. */
 const MARGIN = 1.2;
 const PILOT_RUNS = { target: 4, most: 4 };
@@ -44,7 +44,7 @@ export function confirmViolation(
   function runnerFor({ parameters: { T = 1 } }: TestCase): TestRunner {
     const usual = effortOf({});
     const most = Math.min(usual.cap, Math.max(64, Math.floor(SAMPLED_STEPS / T)));
-    // PRECISE_WORK already limits the run, and a user cannot raise the level here.
+    // PRECISE_DERIVATIVES already limits the run, and a user cannot raise the level here.
     return new TestRunner(underTest, seed, {
       ...usual,
       work: LEVELS.full.work,
@@ -56,13 +56,13 @@ export function confirmViolation(
   const entry = { testCase: suspect, scenario: scenarioLabel(suspect.instance), origin: 'drawn' } as const;
   if (!method || computation) return testClaim(runnerFor(suspect), claims[0], [entry]).verdict === 'violated';
   const gradients = gradientsPerIteration(underTest, suspect);
-  const work = ({ instance, parameters }: TestCase): number =>
+  const derivatives = ({ instance, parameters }: TestCase): number =>
     parameters.T * gradients * buildSetup(underTest, instance).problem!.dim;
   const shrunk = variants(suspect.instance).flatMap(
     (instance) => attempt(() => shorten(underTest, { instance, parameters }, seed)) ?? [],
   );
-  return [...shrunk.sort((a, b) => work(a) - work(b)).slice(0, 2), suspect]
-    .filter((testCase) => work(testCase) <= PRECISE_WORK)
+  return [...shrunk.sort((a, b) => derivatives(a) - derivatives(b)).slice(0, 2), suspect]
+    .filter((testCase) => derivatives(testCase) <= PRECISE_DERIVATIVES)
     .some((testCase) => confirmExcess(runnerFor(testCase), claims[0], testCase).outcome === 'violated');
 }
 

@@ -170,9 +170,9 @@ function fullLoss(classifier: Classifier, n: number): Objective {
 const MARGIN = 1 + 1e-8;
 
 /**
- * The Hessian of the cross-entropy in the logits is at most I/2 (Böhning 1992), and its gradient has norm at most
- * sqrt(2). So L is half the largest eigenvalue of the second moment of the rows, and one example's gradient is at most
- * sqrt(2) |a_i|.
+ * Certifies the constants of logistic regression. The Hessian of the cross-entropy in the logits is at most I/2
+ * (Böhning 1992), and its gradient has norm at most sqrt(2). So L is half the largest eigenvalue of the second moment
+ * of the rows, and one example's gradient is at most sqrt(2) |a_i|.
  */
 function certify({ rows }: LabeledData): Constants {
   const moment = Array.from(rows[0], () => new Float64Array(rows[0].length));
@@ -204,7 +204,7 @@ function estimate(classifier: Classifier, n: number): Constants {
     const full = arena.floats(x.length);
     const moved = arena.floats(x.length);
 
-    /** Power iteration with finite differences of the gradient. */
+    /** Estimates the largest curvature by power iteration, with finite differences of the gradient. */
     const curvature = (): number => {
       const step = 1e-5;
       const direction = x.map(() => random.normal());

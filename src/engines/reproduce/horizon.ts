@@ -15,7 +15,6 @@ import { ruledOut } from '../../model/simulation/userTestCase.js';
 import { seededStreams } from '../../numerics/random.js';
 import { readBoundSlope } from './boundDecay.js';
 import { CostMeter } from './cost.js';
-import { findUnresolved, mayStall, REVEALING_FALL } from './decay.js';
 import {
   type Experiment,
   FEWEST_POINTS,
@@ -23,11 +22,11 @@ import {
   NoExperiment,
   showsLinearRate,
   unlessRejected,
-} from './definition.js';
-import type { Point } from './fit.js';
-import { hasDiverged } from './fit.js';
-import type { ChangedExperiment } from './givenPoints.js';
+} from './experiment.js';
+import type { ChangedExperiment } from './givenExperiment.js';
 import { hasSettled } from './linearPhase.js';
+import { findUnresolved, mayHaveFloor, REVEALING_LOG_DECREASE } from './slopes.js';
+import { hasDiverged, type Point } from './statistics.js';
 
 /** The points of a linear rate between k and 2k. */
 const POINTS_PER_DOUBLING = 16;
@@ -47,7 +46,7 @@ export function endAtAccuracy(experiment: ChangedExperiment): ChangedExperiment 
   const { on, parts, plan } = experiment.last;
   const isExactNearOptimum = on.minimum === 0 && on.minimizer?.every((entry) => entry === 0);
   if (isExactNearOptimum || plan.underTest.theorem.training || parts.isLarge) return experiment;
-  return { ...experiment, findEnd: (points) => countResolved(experiment, points) };
+  return { ...experiment, stoppingRule: (points) => countResolved(experiment, points) };
 }
 
 function countResolved(experiment: Experiment, points: readonly Point[]): number | undefined {
@@ -77,15 +76,15 @@ export function followCurve(experiment: ChangedExperiment, limit: number): Chang
   // Noise can hide the slow fall along a flat direction, but no direction is slower than the bound.
   const scope = prepare(experiment.underTest, testCase, 'float64').scope as unknown as Record<string, number>;
   const earliest =
-    -REVEALING_FALL / (unlessRejected(() => readBoundSlope(experiment.claim, scope)) ?? Number.NaN) || planned;
+    -REVEALING_LOG_DECREASE / (unlessRejected(() => readBoundSlope(experiment.claim, scope)) ?? Number.NaN) || planned;
   const isAtFloor = (points: readonly Point[]): boolean =>
-    points.at(-1)!.x >= earliest && mayStall(dense, points) && hasSettled(points, planned);
+    points.at(-1)!.x >= earliest && mayHaveFloor(dense, points) && hasSettled(points, planned);
   const isFinished = (points: readonly Point[]): boolean =>
     points.length >= FEWEST_POINTS && (hasDiverged(points) || isAtFloor(points));
   return {
     ...dense,
-    given: { ...dense.given!, budget: longer.parameters.T },
-    findEnd: (points) => countResolved(dense, points) ?? (isFinished(points) ? points.length : undefined),
+    given: { ...dense.given, budget: longer.parameters.T },
+    stoppingRule: (points) => countResolved(dense, points) ?? (isFinished(points) ? points.length : undefined),
   };
 }
 
@@ -99,8 +98,8 @@ export interface PassesPerIteration {
 }
 
 /** Counts them in one iteration, after those that initialize the method. */
-export function countPasses({ underTest, last: { plan, prices } }: ChangedExperiment): PassesPerIteration {
-  const meter = new CostMeter(prices, plan.isGossip);
+export function countPasses({ underTest, last: { plan, oracleCosts } }: ChangedExperiment): PassesPerIteration {
+  const meter = new CostMeter(oracleCosts, plan.isGossip);
   const calls = { losses: 0, measure: 0 };
   const counting = (oracle: Oracle, names: readonly ('value' | 'gradient')[], total: keyof typeof calls): Oracle => {
     const watched = Object.create(oracle);

@@ -18,13 +18,12 @@
 import { minOf } from '../../common/arrays.js';
 import { mean } from '../../model/library/computations/vectors.js';
 import { fitLine } from '../../numerics/fitLine.js';
-import { halvesOf, type Point } from './fit.js';
-import { TOLERANCE } from './rules.js';
+import { halvesOf, type Point, SLOPE_TOLERANCE } from './statistics.js';
 
 /** The linear phase ends at most this factor above the final level. */
 const LARGEST_MARGIN = 30;
 /** A curve that falls by less than this factor is too close to its floor for a rate. */
-const LEAST_FALL = 4;
+const LEAST_DECREASE = 4;
 /** A level part may fall by this many standard deviations of its scatter, plus a relative rounding error. */
 const LEVEL = { deviations: 3, rounding: 1e-6 };
 /** A run is long enough to measure its floor if it is this many times as long as its linear phase. */
@@ -32,7 +31,7 @@ const SETTLED_LENGTH = 8;
 /** A shorter phase may be one lucky step. */
 const SHORTEST_PHASE = 8;
 /** A curve without a floor gets the whole tolerance for its slopes only if its logarithm falls by this much. */
-const FULL_FALL = 2;
+const FULL_LOG_DECREASE = 2;
 /**
  * A phase that ends at a floor at k = T is too noisy for a fine test, so [T/4, T/2] is compared with [T/2, T].
  * Their slopes differ by 100% for a power law, and this is half of that.
@@ -49,7 +48,7 @@ export interface LinearPhase {
   /** The level at which the curve has stopped falling. */
   readonly floor?: number;
   /** False if the curve starts near its floor, or reaches it at once. */
-  readonly hasFallen: boolean;
+  readonly hasDecreased: boolean;
 }
 
 /** Selects the second half of the iterations, and at least two points. */
@@ -73,13 +72,15 @@ function isLevel(tail: readonly Point[]): boolean {
 }
 
 /**
+ * Finds the linear phase of a curve, and fits its factor.
+ *
  * @param points - Those above the rounding error, at increasing iterations with any spacing.
- * @param mayStall - Whether the theory allows a floor. If it does not, a curve that stalls gets the slope 0.
+ * @param mayHaveFloor - Whether the theory allows a floor. If it does not, a curve that stalls gets the slope 0.
  */
-export function fitLinearPhase(points: readonly Point[], mayStall: boolean): LinearPhase {
+export function fitLinearPhase(points: readonly Point[], mayHaveFloor: boolean): LinearPhase {
   const tail = laterHalf(points);
-  const withoutFloor = { fitted: tail, tested: tail, slope: fitLogarithms(tail).slope, hasFallen: true };
-  if (!mayStall || tail.length < 3) return withoutFloor;
+  const withoutFloor = { fitted: tail, tested: tail, slope: fitLogarithms(tail).slope, hasDecreased: true };
+  if (!mayHaveFloor || tail.length < 3) return withoutFloor;
 
   const level = mean(tail.map(({ measured }) => measured));
   const fall = points[0].measured / level;
@@ -87,17 +88,17 @@ export function fitLinearPhase(points: readonly Point[], mayStall: boolean): Lin
   const margin = Math.min(LARGEST_MARGIN, Math.sqrt(Math.sqrt(fall)));
   const end = points.findIndex(({ measured }) => measured < margin * level);
   const floor = isLevel(tail) ? level : undefined;
-  if (!(fall >= LEAST_FALL && end >= 2)) return { ...withoutFloor, floor, hasFallen: false };
+  if (!(fall >= LEAST_DECREASE && end >= 2)) return { ...withoutFloor, floor, hasDecreased: false };
   const fitted = laterHalf(points.slice(0, end));
   const tested =
     floor === undefined
       ? points.slice(end - fitted.length)
       : points.slice(0, end).filter(({ x }) => x >= fitted[0].x / 2);
-  return { fitted, tested, slope: fitLogarithms(fitted, floor).slope, floor, hasFallen: true };
+  return { fitted, tested, slope: fitLogarithms(fitted, floor).slope, floor, hasDecreased: true };
 }
 
 /** Subtracts the slope on the earlier half of the tested points from the later one. A fall that slows gives > 0. */
-export function bendOf({ tested, floor }: Pick<LinearPhase, 'tested' | 'floor'>): number {
+export function slopeChangeOf({ tested, floor }: Pick<LinearPhase, 'tested' | 'floor'>): number {
   const [earlier, later] = halvesOf(tested).map((half) => fitLogarithms(half, floor).slope);
   return later - earlier;
 }
@@ -110,7 +111,7 @@ function standardErrorOfSlope(points: readonly Point[], floor?: number): number 
 /**
  * Tests whether the slopes on both halves of the tested points agree.
  *
- * @param interval - For random runs: the half-width of the 95% interval of {@link bendOf}.
+ * @param interval - For random runs: the half-width of the 95% interval of {@link slopeChangeOf}.
  */
 export function isStraight(phase: LinearPhase, interval = 0): boolean {
   const { tested, slope, floor } = phase;
@@ -119,11 +120,12 @@ export function isStraight(phase: LinearPhase, interval = 0): boolean {
   const swings = tested.some(({ measured }, i) => measured > tested[i - 1]?.measured);
   const scatter = LEVEL.deviations * (swings ? mean(errors) : minOf(errors));
   const tolerance =
-    (floor === undefined ? TOLERANCE : TOLERANCE_ABOVE_FLOOR) * Math.abs(slope) + Math.max(scatter, interval || 0);
+    (floor === undefined ? SLOPE_TOLERANCE : TOLERANCE_ABOVE_FLOOR) * Math.abs(slope) +
+    Math.max(scatter, interval || 0);
   // The slope of a sum of exponentials changes in proportion to its fall, so every such sum is straight for a while.
   const fall = Math.abs(fitLogarithms(tested, floor).slope) * (tested.at(-1)!.x - tested[0].x);
-  const share = floor === undefined ? Math.min(1, fall / FULL_FALL) : 1;
-  return Math.abs(bendOf(phase)) <= share * tolerance;
+  const share = floor === undefined ? Math.min(1, fall / FULL_LOG_DECREASE) : 1;
+  return Math.abs(slopeChangeOf(phase)) <= share * tolerance;
 }
 
 /**
@@ -132,8 +134,8 @@ export function isStraight(phase: LinearPhase, interval = 0): boolean {
  * @param expected - The length of the linear phase that is assumed for a curve that has hardly fallen.
  */
 export function hasSettled(points: readonly Point[], expected: number): boolean {
-  const { fitted, floor, hasFallen } = fitLinearPhase(points, true);
-  const length = Math.max(SHORTEST_PHASE, hasFallen ? fitted.at(-1)!.x : expected);
+  const { fitted, floor, hasDecreased } = fitLinearPhase(points, true);
+  const length = Math.max(SHORTEST_PHASE, hasDecreased ? fitted.at(-1)!.x : expected);
   return floor !== undefined && points.at(-1)!.x >= SETTLED_LENGTH * length;
 }
 

@@ -8,11 +8,11 @@ import { FLOAT_SLACK } from '../../model/simulation/tolerances.js';
 import { sharedArena } from '../../numerics/arena.js';
 import { type Stream, seededStreams } from '../../numerics/random.js';
 import type { LabeledData } from './classifiers.js';
-import type { ControlResult } from './controls.js';
-import { fitSlope } from './decay.js';
-import { type Experiment, NoExperiment } from './definition.js';
-import { type Point, type Sample, type Samples, type Statistic, summarize } from './fit.js';
-import { type BoundComparison, compareWithBound } from './separation.js';
+import type { ControlResult, Tunings } from './controls.js';
+import { type BoundComparison, compareWithBound } from './excess.js';
+import { type Experiment, NoExperiment } from './experiment.js';
+import { fitSlope } from './slopes.js';
+import { finitePrefix, type Point, type Sample, type Samples, type Statistic, summarize } from './statistics.js';
 import type { SweepOptions } from './sweep.js';
 
 export interface Observation {
@@ -25,19 +25,27 @@ export interface Observation {
   readonly comparison?: BoundComparison;
 }
 
+export interface ObservationOptions extends SweepOptions {
+  readonly tunings: Tunings;
+}
+
 type Curves = Readonly<Record<string, readonly number[]>>;
 
 const MEAN: Statistic = { kind: 'mean' };
 
 /** Averages each curve over the runs. The images are loaded only if the code reads them. */
-export function observeCurves(experiment: Experiment, loadData: () => LabeledData, options: SweepOptions): Observation {
+export function observeCurves(
+  experiment: Experiment,
+  loadData: () => LabeledData,
+  options: ObservationOptions,
+): Observation {
   const byRun = runCode(experiment, loadData, options);
   const samplesOf = (name: string): Samples[] =>
     experiment.values.map((x, i) => byRun.map((curves) => sampleOf(x, curves[name][i], curves.bound?.[i])));
   const meansOf = (name: string): Point[] => samplesOf(name).map((runs) => summarize(runs, MEAN));
   const [method, ...others] = curveNames(experiment, byRun);
   const controls = others.map((name) => {
-    const points = finitePart(meansOf(name));
+    const points = finitePrefix(meansOf(name));
     return { name, points, fitted: fitSlope(experiment, points) };
   });
   const observation = { samples: samplesOf(method), points: meansOf(method), controls };
@@ -53,7 +61,11 @@ export function observeCurves(experiment: Experiment, loadData: () => LabeledDat
   return { ...observation, comparison: compareWithBound(experiment, observation.samples, statistic) };
 }
 
-function runCode(experiment: Experiment, loadData: () => LabeledData, { seed, runs, report }: SweepOptions): Curves[] {
+function runCode(
+  experiment: Experiment,
+  loadData: () => LabeledData,
+  { seed, runs, report, tunings }: ObservationOptions,
+): Curves[] {
   return Array.from({ length: runs }, (_, run) => {
     report(`run ${run + 1}`, run / runs);
     const context: ObservationContext = {
@@ -68,7 +80,7 @@ function runCode(experiment: Experiment, loadData: () => LabeledData, { seed, ru
       },
       shared: (name, compute) => sharedValue(seed, run, name, compute),
       retuned: (measure) =>
-        Object.fromEntries(Object.entries(experiment.tunings ?? {}).map(([name, tuning]) => [name, measure(tuning)])),
+        Object.fromEntries(Object.entries(tunings).map(([name, tuning]) => [name, measure(tuning)])),
     };
     return sharedArena().during(() => experiment.spec.observe?.(experiment.values, context) ?? {});
   });
@@ -77,7 +89,7 @@ function runCode(experiment: Experiment, loadData: () => LabeledData, { seed, ru
 /** The shared values of the latest seed. */
 let latest: { readonly seed: number; readonly values: Map<string, unknown> } | undefined;
 
-/** The value has its own random numbers, so no result depends on which observation computed it. */
+/** Computes a value once. It has its own random numbers, so no result depends on which observation asks first. */
 function sharedValue<Value>(seed: number, run: number, name: string, compute: (random: Stream) => Value): Value {
   if (latest?.seed !== seed) latest = { seed, values: new Map() };
   const { values } = latest;
@@ -103,11 +115,6 @@ function curveNames({ values, where }: Experiment, byRun: readonly Curves[]): st
 function sampleOf(x: number, value: number, bound = Number.NaN): Sample {
   const excess = value - bound;
   return { x, value, bound, excess, exceeds: Math.abs(excess) > FLOAT_SLACK * Math.abs(bound) };
-}
-
-function finitePart(points: Point[]): Point[] {
-  const end = points.findIndex(({ measured }) => !Number.isFinite(measured));
-  return end < 0 ? points : points.slice(0, end);
 }
 
 function evaluateBound({ claim, where }: Experiment, values: Readonly<Record<string, number>>): number {

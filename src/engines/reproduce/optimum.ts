@@ -43,8 +43,8 @@ const PATIENCE = 200;
 const LEAST_ACCURACY = 1e-4;
 
 /**
- * With a subgradient s of f + h at z, convexity bounds the gap at z by |s| |z - x*|, and strong convexity by |s|^2/(2
- * mu). The first bound needs a guess of the distance, for which the length of the path from the initial point is taken.
+ * Estimates the optimum and its accuracy. With a subgradient s of f + h at z, convexity bounds the gap at z by
+ * |s| |z - x*|, and strong convexity by |s|^2/(2 mu). In the first bound, |z - x_0| is the guess of |z - x*|.
  *
  * @returns Undefined if the search does not converge, as for a nonsmooth loss.
  */

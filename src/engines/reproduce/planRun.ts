@@ -23,7 +23,7 @@ import { isForeign, requirementsOf } from '../../model/simulation/registry.js';
 import { minimizeBound } from '../../model/simulation/tuneBound.js';
 import { ruledOut } from '../../model/simulation/userTestCase.js';
 import { pow } from '../../numerics/pow.js';
-import { NoExperiment, reduceToClaim } from './definition.js';
+import { NoExperiment, reduceToClaim } from './experiment.js';
 import { rateClaims } from './plan.js';
 import { distanceExponent, isAbout, leftSideTitle, type SharedMeasure, upperBounds } from './sharedMeasure.js';
 import { allConstants, fixedParameters, type Goal, givenNumbers, tune } from './tuning.js';
@@ -47,7 +47,7 @@ export interface RunPlan {
   readonly hadClaim?: boolean;
 }
 
-/** The fields with which a plan gives up its claim. */
+/** Returns the fields with which a plan gives up its claim. */
 export const withoutClaim = ({ claim }: RunPlan) => ({
   claim: undefined,
   toGap: undefined,
@@ -58,7 +58,7 @@ type Run = Omit<RunPlan, 'isTuned' | 'isGossip'>;
 
 type Values = Readonly<Record<string, number>>;
 
-/** The symbols on which the iterates of the method depend directly. */
+/** Lists the symbols on which the iterates of the method depend directly. */
 export const methodSymbols = ({ method, methodArguments: formulas }: Theorem): string[] =>
   Object.keys(method!.parameters).flatMap((name) =>
     freeSymbols(parameterFormula({ method: method!, with: formulas }, name)),
@@ -79,10 +79,10 @@ export function planRun(
   only?: Claim,
 ): RunPlan {
   const { theorem } = original;
-  const isMethodAlone = theorem.claims.length === 0;
+  const isStandalone = theorem.claims.length === 0;
   const needed = neededParts(original, problem);
-  const instance = isMethodAlone ? problem : needed;
-  const run = isMethodAlone ? planMethod(original, instance, T) : planTheorem(original, instance, T, shared, only);
+  const instance = isStandalone ? problem : needed;
+  const run = isStandalone ? planMethod(original, instance, T) : planTheorem(original, instance, T, shared, only);
   const isFree = (name: string): boolean =>
     theorem.parameters[name]?.kind !== 'formula' && !(name in (theorem.fixedValues ?? {}));
   const isTuned = original.mentioned.has('T') || Object.keys(run.underTest.theorem.parameters).some(isFree);
@@ -123,7 +123,7 @@ function smoothnessOf(underTest: TheoremUnderTest, instance: ComposedInstance): 
   return minimizer && smooth?.[0];
 }
 
-/** A method without a theorem has formulas for all its parameters. */
+/** Plans the run of a method without a theorem, whose parameters must all have formulas. */
 function planMethod(underTest: TheoremUnderTest, instance: ComposedInstance, T: number): Run {
   const { theorem } = underTest;
   const constants = { ...allConstants(underTest, instance, T), k: 0 };

@@ -31,7 +31,7 @@ import {
 } from '../../model/simulation/prepareTestCase.js';
 import { GRADIENT_LENGTHS, impliedProperties, type Library, requirementsOf } from '../../model/simulation/registry.js';
 import { pow } from '../../numerics/pow.js';
-import { NoExperiment } from './definition.js';
+import { NoExperiment } from './experiment.js';
 
 /** The sizes of a problem that an experiment can vary. */
 export interface Sizes {
@@ -76,7 +76,7 @@ const FAMILIES = ['single', 'weighted', 'tilted', 'interpolating'];
 
 /** The test problems for operators are rotations in four orthogonal planes. */
 const PLANES = [0, 1, 2, 3];
-/** A rotation by the angle w is about as hard as the curvature w^2. */
+/** Returns the angles of the rotations. The angle w is about as hard as the curvature w^2. */
 const frequencies = ({ scale, flattest }: Sizes): number[] =>
   PLANES.map((j) => Math.sqrt(scale * pow(flattest, j / 3)));
 /** Returns a vector of the given norm, with the same coordinates (u, v) in each of the four planes. */
@@ -148,7 +148,7 @@ const typicalSizes = (hasConditionNumber: boolean, d = 100): Sizes => ({
   flattest: hasConditionNumber ? 1e-2 : 1e-8,
 });
 
-/** The default fields of a product. Any other scenario has none here. */
+/** Returns the default fields of a product. Any other scenario has none here. */
 export function typicalProductFields({ scenarios }: Library, name: string): Record<string, number> {
   const { scaling = {} } = (name.startsWith('products/') && scenarios[name]) || {};
   return Object.fromEntries(

@@ -15,7 +15,7 @@ export function formatDecay(
   return `${symbol.length > 1 ? `(${symbol})` : symbol}^${(Math.round(100 * slope) / 100).toFixed(2)}`;
 }
 
-/** For a linear rate: the iterations that the bound needs for some accuracy, divided by the measured ones. */
+/** Divides the iterations that a linear bound needs for some accuracy by the measured ones. */
 export const speedupOf = ({ factors, fitted, boundSlope }: Pick<Reproduction, 'factors' | 'fitted' | 'boundSlope'>) =>
   factors && fitted && boundSlope ? fitted / boundSlope : null;
 

@@ -1,28 +1,30 @@
-/** Runs a planned method several times, and records the measure and its bound at chosen iterations. */
+/** Records one curve of `run`: it chooses the iterations, and follows the cost and the iterates of each run. */
 
-import { freeSymbols } from '../../language/ir/formula.js';
+import { freeSymbols, symbolic } from '../../language/ir/formula.js';
+import type { Claim } from '../../model/definitions/claim.js';
 import { isMeasured, type Measure } from '../../model/definitions/measure.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
-import { comparer, hasStopped, rowScope } from '../../model/simulation/compare.js';
-import { type Observed, prepare } from '../../model/simulation/prepareRuns.js';
-import { floatField, measuredSymbols } from '../../model/simulation/prepareTestCase.js';
+import { prepare } from '../../model/simulation/prepareRuns.js';
+import { floatField } from '../../model/simulation/prepareTestCase.js';
 import { CURVE_RESOLUTION } from '../../model/simulation/tolerances.js';
-import { seededStreams, watchedStreams } from '../../numerics/random.js';
+import { type Streams, seededStreams } from '../../numerics/random.js';
 import { floatsOf } from '../../numerics/spaces/float64.js';
-import { measurePace } from './budget.js';
-import { CostMeter, type CostUnit, type Prices } from './cost.js';
-import { logSpaced } from './definition.js';
-import { type Sample, type Samples, type Statistic, statisticOf } from './fit.js';
+import { measureCostGrowth } from './budget.js';
+import { CostMeter, type CostUnit, type OracleCosts } from './cost.js';
+import { aboveResolution } from './excess.js';
+import { logSpaced, NO_BOUND } from './experiment.js';
 import type { RunPlan } from './planRun.js';
+import { byIteration, type Row, recordCurve, repeatRuns, worstRow } from './recordCurve.js';
 import type { SharedMeasure } from './sharedMeasure.js';
 import { withSparseGradients } from './sparseMeasure.js';
+import { type Sample, type Samples, type Statistic, statisticOf } from './statistics.js';
 import type { SweepOptions } from './sweep.js';
 
-/** A plan, with the quantity that its runs measure and the prices of their gradients. */
+/** A plan, with the quantity that its runs measure and the costs of their gradients. */
 export interface PlannedRun {
   readonly plan: RunPlan;
   readonly shared: SharedMeasure;
-  readonly prices: Prices;
+  readonly oracleCosts: OracleCosts;
   /** Whether full gradients and losses in the measure are evaluated at log-spaced iterations only. */
   readonly isApproximate: boolean;
 }
@@ -41,9 +43,7 @@ export interface SampledRuns {
   readonly isRandom: boolean;
 }
 
-/**
- * Half of the iterations suit a logarithmic axis, and half a linear one. All but the last are multiples of the period.
- */
+/** Chooses iterations, half for a logarithmic axis and half for a linear one. All but T are multiples of `period`. */
 function recordedIterations(T: number, period: number, maxPoints: number): number[] {
   const count = Math.floor(T / period);
   const half = Math.floor(maxPoints / 2);
@@ -67,13 +67,13 @@ export interface SamplingOptions extends SweepOptions {
   readonly keepIterates?: boolean;
 }
 
-/** The random numbers depend only on the seed and the number of the run, so all methods get the same mini-batches. */
+/** Records the runs of a plan. Run i has the same random numbers for all methods, and so the same mini-batches. */
 export function sampleRuns(planned: PlannedRun, options: SamplingOptions): SampledRuns {
   const { seed, runs, report, axis, maxPoints, keepIterates } = options;
-  const { plan, shared, prices } = planned;
+  const { plan, shared, oracleCosts } = planned;
   const { underTest, testCase, claim } = plan;
   const { T } = testCase.parameters;
-  const period = axis === 'rounds' ? Math.round(measurePace(plan, prices, axis).period) : 1;
+  const period = axis === 'rounds' ? Math.round(measureCostGrowth(plan, oracleCosts, axis).period) : 1;
   const at = recordedIterations(
     T,
     period,
@@ -82,21 +82,21 @@ export function sampleRuns(planned: PlannedRun, options: SamplingOptions): Sampl
   const monitor = new RunMonitor(planned);
   const theorem = monitor.watch({ ...underTest.theorem, measures: neededMeasures(plan, shared) });
   const prepared = prepare({ ...underTest, theorem }, testCase, 'float64');
-  const byRun: Sample[][] = [];
-  let isRandom = false;
-  for (let run = 0; run < (isRandom ? runs : 1); run++) {
-    const streams = watchedStreams(seededStreams(seed, 'run', run), () => (isRandom = true));
-    monitor.progress = (k) => report(`run ${run + 1}`, (run + k / T) / (isRandom ? runs : 1));
-    const states = new Map<unknown, object>();
-    const observed = prepared.run(streams, at, false, ({ k }) => {
-      states.set(k, { cost: monitor.meter.read(k as number), iterate: keepIterates && monitor.iterate });
-      return void monitor.progress?.(k as number);
+  const stated = claim ?? shared.claim ?? { ...NO_BOUND, left: symbolic(shared.measure!.symbol) };
+  const setup = { underTest, claim: stated, hasBound: claim !== undefined, prepared, meter: monitor.meter };
+  function record(streams: Streams, run: number, total: () => number) {
+    monitor.progress = (k) => report(`run ${run + 1}`, (run + k / T) / total());
+    const iterates = new Map<number, Float64Array | undefined>();
+    const rows = recordCurve({ ...setup, streams }, at, ({ x }) => {
+      if (keepIterates) iterates.set(x, monitor.iterate);
+      return void monitor.progress?.(x);
     });
-    byRun.push(readSamples(plan, shared, observed).map((sample) => ({ ...sample, ...states.get(sample.x) })));
+    return toSamples(plan, stated, rows).map((sample) => ({ ...sample, iterate: iterates.get(sample.x) }));
   }
+  const { byPoint, isRandom } = repeatRuns(runs, (run) => seededStreams(seed, 'run', run), record);
   // A quantity that is divided by k has no value at k = 0.
   const isDefined = ([{ x, value }]: Samples): boolean => x > 0 || Number.isFinite(value);
-  const points = byRun[0].map((_, i) => byRun.map((samples) => samples[i])).filter(isDefined);
+  const points = byPoint.filter(isDefined);
   const scope = prepared.scope as unknown as SampledRuns['scope'];
   const statistic: Statistic = claim ? statisticOf(claim, scope) : { kind: 'mean' };
   return { plan, points, statistic, scope, visited: monitor.visited, calls: monitor.meter.calls, isRandom };
@@ -130,7 +130,7 @@ export class RunMonitor {
   private gradients = 0;
 
   constructor(private readonly planned: PlannedRun) {
-    this.meter = new CostMeter(planned.prices, planned.plan.isGossip);
+    this.meter = new CostMeter(planned.oracleCosts, planned.plan.isGossip);
     this.meter.onGradient = () => {
       if (++this.gradients % REPORT_EVERY === 0) this.progress?.(this.k);
     };
@@ -157,36 +157,15 @@ export class RunMonitor {
   }
 }
 
-/** If an iteration has a row for each worker, the largest value counts. */
-function readSamples(plan: RunPlan, shared: SharedMeasure, observed: Observed): Sample[] {
-  const { underTest, testCase, claim, toGap } = plan;
-  const options = { measured: measuredSymbols(underTest), isCurve: true };
-  const stated = claim ?? shared.claim;
-  const test = stated && comparer(stated, floatField, `theorem ${underTest.id}`, options);
-  const needed = stated ? freeSymbols(stated.left) : [];
-  const hasValue = (symbol: string, k: number): boolean =>
-    isMeasured(underTest.theorem, symbol, k, testCase.parameters.T);
-  const byIteration = new Map<number, Sample>();
-  let first = 0;
-  for (const [i, row] of observed.rows.entries()) {
-    const scope = rowScope(observed.scope, row, floatField);
-    if (!needed.every((symbol) => symbol in scope && hasValue(symbol, row.k as number))) continue;
-    const left = test ? test.left(scope) : scope[shared.measure!.symbol];
-    const x = row.k as number;
-    const value = floatField.toNumber(left);
-    if (Number.isFinite(value)) first ||= Math.abs(value);
-    let sample: Sample = { x, value, bound: Number.NaN, excess: Number.NaN, exceeds: false };
-    if (claim && test?.applies(scope)) {
-      const errors = observed.roundingErrors[i];
-      const rounding = (): number => test.rounding(scope, errors);
-      const { right: bound, outcome } = test.compare(left, test.right(scope), scope, test.floor(errors), rounding);
-      const excess = value - bound;
-      sample = { x, value, bound, excess, exceeds: outcome === 'violated' && !(excess <= CURVE_RESOLUTION * first) };
-    }
-    if (toGap) sample = { ...sample, value: floatField.toNumber(scope[CONVERTED]), bound: toGap(sample.bound) };
-    if (hasStopped(scope)) sample = { ...sample, hasStopped: true };
-    const other = byIteration.get(x);
-    if (!other || value > other.value) byIteration.set(x, sample);
-  }
-  return [...byIteration.values()];
+/** Returns one sample for each iteration at which the left side is measured. */
+function toSamples({ underTest, testCase, toGap }: RunPlan, { left }: Claim, rows: readonly Row[]): Sample[] {
+  const symbols = freeSymbols(left);
+  const hasValue = ({ x, scope }: Row): boolean =>
+    symbols.every((symbol) => symbol in scope && isMeasured(underTest.theorem, symbol, x, testCase.parameters.T));
+  const worst = [...byIteration(rows.filter(hasValue)).values()].map(worstRow);
+  const first = worst.find(({ value }) => value !== 0 && Number.isFinite(value))?.value ?? 0;
+  const samples = worst.map(({ scope, ...sample }) =>
+    toGap ? { ...sample, value: floatField.toNumber(scope[CONVERTED]), bound: toGap(sample.bound) } : sample,
+  );
+  return aboveResolution(CURVE_RESOLUTION * Math.abs(first), samples);
 }

@@ -13,8 +13,8 @@ import { isOfFamily } from '../../model/simulation/hypotheses.js';
 import { buildSetup, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../numerics/random.js';
 import { arbitraryValues } from '../testing/arbitraryChoices.js';
-import { isStepSize } from './definition.js';
-import type { Sweep } from './sweep.js';
+import { isStepSize, underTestOf } from './experiment.js';
+import { type Sweep, scopeAt } from './sweep.js';
 
 /**
  * Rounds to three digits, or to as many as six where that would give 1, which is the excluded limit of many parameters.
@@ -28,23 +28,24 @@ export function shortValue(value: number): string {
 
 export function describeSetting(sweep: Sweep): string[] {
   const { underTest, casesAt, values } = sweep.experiment;
-  const { instance } = sweep.caseAt();
+  const { instance } = sweep.cases.at(-1)!;
   const { problem } = buildSetup(underTest, instance);
   const title = (axis: Axis) => instance[axis] && underTest.library.scenarios[instance[axis].scenario].title;
-  const isNoiseSwept = sweep.experiment.given && describeNoise(sweep, 0) !== describeNoise(sweep);
+  const given = sweep.experiment.kind === 'given' ? sweep.experiment.given : undefined;
+  const isNoiseSwept = given && describeNoise(sweep, 0) !== describeNoise(sweep);
   const lines = {
     Problem: [
       title('objective'),
       problem && `d = ${problem.dim}`,
       problem?.components &&
-        `${underTest.theorem.training ? 'population of' : 'n ='} ${problem.components.length}${sweep.experiment.given?.isSplit ? ' workers' : ''}`,
+        `${underTest.theorem.training ? 'population of' : 'n ='} ${problem.components.length}${given?.isSplit ? ' workers' : ''}`,
       casesAt(values[0]).length > 1 && 'hardest scale at each point',
     ],
     Network: [title('network')],
     Compressor: [title('compressor')],
     Noise: [isNoiseSwept ? 'varies with the sweep' : describeNoise(sweep)],
     Steps: describeParameters(sweep),
-    'Arbitrary values': [describeArbitraryValues(underTest, sweep.caseAt())],
+    'Arbitrary values': [describeArbitraryValues(underTest, sweep.cases.at(-1)!)],
   };
   return Object.entries(lines).flatMap(([label, parts]) =>
     parts.some(Boolean) ? `${label}: ${parts.filter(Boolean).join(', ')}` : [],
@@ -66,9 +67,10 @@ export function describeArbitraryValues(underTest: TheoremUnderTest, testCase: T
   return [...texts.slice(0, LISTED.values), '... (a periodic pattern, not the worst case)'].join(', ');
 }
 
-export function describeNoise(sweep: Sweep, point?: number): string {
-  const underTest = sweep.underTestAt(point);
-  const { instance } = sweep.caseAt(point);
+export function describeNoise(sweep: Sweep, point = -1): string {
+  const testCase = sweep.cases.at(point)!;
+  const underTest = underTestOf(sweep.experiment, testCase);
+  const { instance } = testCase;
   const { noise } = buildSetup(underTest, instance);
   const title = instance.noise && underTest.library.scenarios[instance.noise.scenario].title;
   const variance = noise?.facts['bounded-variance']?.[0];
@@ -80,6 +82,17 @@ export function describeNoise(sweep: Sweep, point?: number): string {
   ];
   // The title of a noise that the user chose may end with its size already.
   return parts.filter((part, i) => part && (i === 0 || !title?.endsWith(part))).join(', ');
+}
+
+/** Returns the constants and parameters at the last point. */
+export function constantsOf(sweep: Sweep): Record<string, number> {
+  const { spec, underTest, kind, swept } = sweep.experiment;
+  const { T, ...scope } = scopeAt(sweep);
+  // With stepsTo, and in a run that its curve may end, the horizon is only the cap on the iterations.
+  const isCap = spec.stepsTo || (kind === 'given' && swept === 'k' && !underTest.mentioned.has('T'));
+  const entries = Object.entries(isCap ? scope : { ...scope, T });
+  const isShown = (name: string): boolean => !/^[@#]/.test(name) && !isOfFamily(underTest.theorem, name);
+  return Object.fromEntries(entries.filter(([name, value]) => isShown(name) && Number.isFinite(value)));
 }
 
 /** Selects the values of the author's parameters from a scope, with some terms of each sequence. */
@@ -95,7 +108,7 @@ function describeParameters(sweep: Sweep): string[] {
   const { theorem } = experiment.underTest;
   const { method, notation } = theorem;
   const valuesAt = (point: number) => ({
-    ...sweep.scopeAt(point),
+    ...scopeAt(sweep, point),
     ...experiment.casesAt(experiment.values[point])[0].parameters,
   });
   const first = valuesAt(0);
@@ -123,7 +136,8 @@ function describeParameters(sweep: Sweep): string[] {
       return `${symbol} = ${print(rule.formula)}`;
     const from = shortValue(first[name]);
     const to = shortValue(last[name]);
-    return from === to ? `${symbol} = ${to}` : `${symbol} = ${from} to ${to}${experiment.isTuned ? ' (tuned)' : ''}`;
+    const isTuned = experiment.kind === 'planned' && name !== experiment.swept;
+    return from === to ? `${symbol} = ${to}` : `${symbol} = ${from} to ${to}${isTuned ? ' (tuned)' : ''}`;
   });
   const all = [...ofMethod, ...ofTheorem];
   // Without any parameter, only the update rule shows the step size.

@@ -13,7 +13,7 @@ import { measure } from '../../model/simulation/defineMeasure.js';
 import { floatField } from '../../model/simulation/prepareTestCase.js';
 import { floatsOf } from '../../numerics/spaces/float64.js';
 import type { Curve } from './curves/curve.js';
-import { isUpperBound } from './definition.js';
+import { isUpperBound } from './experiment.js';
 import { rateClaims } from './plan.js';
 
 /** A measure that any method has, or the left side of a claim if all curves belong to its theorem. */
@@ -29,7 +29,7 @@ export type MeasureFunction = (x: Float64Array) => number;
 export type MeasureChoice<Measured extends string = string> =
   Known<Measured, MeasureText | 'loss'> | MeasureFunction | Readonly<Record<string, MeasureFunction>>;
 
-/** The upper bounds that a theorem asserts, with its rates first. `only` excludes all other claims. */
+/** Lists the upper bounds that a theorem asserts, with its rates first. `only` excludes all other claims. */
 export function upperBounds(theorem: Theorem, only?: Claim): Claim[] {
   const asserted = theorem.claims.filter((claim) => claim.expected === 'holds' && isUpperBound(claim));
   return [...new Set([...rateClaims(theorem), ...asserted])].filter((claim) => !only || claim === only);
@@ -41,7 +41,7 @@ const ownMeasure = ({ measures }: Theorem, { left }: Claim): Measure | undefined
 export const leftSideTitle = (theorem: Theorem, claim: Claim): string =>
   ownMeasure(theorem, claim)?.title ?? formulaText(claim.left, claim.notation);
 
-/** A theorem may use the symbol of a built-in measure for another quantity. */
+/** Finds the built-in measure on the left side of a claim. A theorem may use its symbol for another quantity. */
 function builtinMeasure(theorem: Theorem, claim: Claim): Measure | undefined {
   const own = ownMeasure(theorem, claim);
   const builtin = own && LIBRARY_MEASURES.get(own.symbol);
@@ -78,6 +78,8 @@ export function fromClaim(theorem: Theorem, claim: Claim): SharedMeasure {
 }
 
 /**
+ * Chooses the measure of a figure.
+ *
  * @param choice - Default: the left side for which the most theorems have a bound, and without any the gap or the loss.
  */
 export function chooseMeasure(curves: readonly Curve[], hasMinimizer: boolean, choice?: MeasureChoice): SharedMeasure {

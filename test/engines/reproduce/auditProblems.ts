@@ -1,5 +1,5 @@
 /** Validates the constants of the problems of an experiment, which the survey trusts. */
-import type { Experiment } from '../../../src/engines/reproduce/definition.js';
+import type { Experiment } from '../../../src/engines/reproduce/experiment.js';
 import type { TestCase } from '../../../src/model/simulation/prepareTestCase.js';
 import { exactTestCase } from '../../../src/model/simulation/userTestCase.js';
 

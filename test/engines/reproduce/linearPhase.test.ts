@@ -5,10 +5,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hasFloor, readBoundSlope } from '../../../src/engines/reproduce/boundDecay.js';
-import { fitSlope, whyNoRate } from '../../../src/engines/reproduce/decay.js';
-import { type Experiment, logSpaced, NO_BOUND } from '../../../src/engines/reproduce/definition.js';
-import type { Point } from '../../../src/engines/reproduce/fit.js';
+import { type Experiment, logSpaced, NO_BOUND } from '../../../src/engines/reproduce/experiment.js';
 import { fitLinearPhase, hasSettled, isStraight } from '../../../src/engines/reproduce/linearPhase.js';
+import { fitSlope, whyNoRate } from '../../../src/engines/reproduce/slopes.js';
+import type { Point } from '../../../src/engines/reproduce/statistics.js';
 import { parseFormula } from '../../../src/language/check/formula.js';
 import { stream } from '../../../src/numerics/random.js';
 
@@ -35,8 +35,8 @@ it.each([
   const property = fc.property(powerOfTen(-3.5, -1), powerOfTen(-10, -2), fc.nat(), (speed, level, seed) => {
     const random = stream(seed);
     const points = follow((k) => (Math.exp(-speed * k) + level) * Math.exp(noise * random.normal()));
-    const { slope, floor, hasFallen } = fitLinearPhase(points, true);
-    expect(hasFallen).toBe(true);
+    const { slope, floor, hasDecreased } = fitLinearPhase(points, true);
+    expect(hasDecreased).toBe(true);
     expect(Math.abs(slope / speed + 1)).toBeLessThan(tolerance);
     expect(Math.abs(floor! / level - 1)).toBeLessThan(tolerance / 2);
     expect(points.at(-1)!.x).toBeLessThan((10 * -Math.log(level)) / speed);
@@ -46,7 +46,7 @@ it.each([
 
 it('gives a curve that starts at its floor no rate', () => {
   const points = follow((k) => 0.9 ** k + 1);
-  expect(fitLinearPhase(points, true)).toMatchObject({ hasFallen: false, floor: expect.closeTo(1, 9) });
+  expect(fitLinearPhase(points, true)).toMatchObject({ hasDecreased: false, floor: expect.closeTo(1, 9) });
 });
 
 it.each([
@@ -65,6 +65,7 @@ describe('the test of a linear rate', () => {
   function judge(T: number, curve: (k: number) => number, boundSlope: number, bound = 'q^k') {
     const given = { accuracy: 0, kappa: 1e6, remedy: '--standardize' };
     const experiment = {
+      kind: 'given',
       swept: 'k',
       spec: {},
       claim: { ...NO_BOUND, right: parseFormula(bound) },
@@ -76,11 +77,16 @@ describe('the test of a linear rate', () => {
   }
 
   it('gives a power law no factor, at any horizon and even if its bound has fallen', () => {
-    const property = fc.property(powerOfTen(-1, 0.3), powerOfTen(1.3, 5), fc.boolean(), (power, length, mayStall) => {
-      const T = Math.round(length);
-      const { reason } = judge(T, (k) => k ** -power, -10 / T, mayStall ? 'q^k + 1' : 'q^k');
-      expect(reason).toMatch(new RegExp(`(slowing down at k = ${T}|hardly falls).* try --standardize`));
-    });
+    const property = fc.property(
+      powerOfTen(-1, 0.3),
+      powerOfTen(1.3, 5),
+      fc.boolean(),
+      (power, length, mayHaveFloor) => {
+        const T = Math.round(length);
+        const { reason } = judge(T, (k) => k ** -power, -10 / T, mayHaveFloor ? 'q^k + 1' : 'q^k');
+        expect(reason).toMatch(new RegExp(`(slowing down at k = ${T}|hardly falls).* try --standardize`));
+      },
+    );
     fc.assert(property);
   });
 

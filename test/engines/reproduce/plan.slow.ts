@@ -2,10 +2,10 @@
 import { expect, it } from 'vitest';
 import { method, theorem } from '../../../src/api/definers.js';
 import { runControls } from '../../../src/engines/reproduce/controls.js';
-import { fitSweep } from '../../../src/engines/reproduce/decay.js';
+import { judgeRate } from '../../../src/engines/reproduce/judge.js';
 import { planExperiment, rateClaims } from '../../../src/engines/reproduce/plan.js';
-import { Sweep } from '../../../src/engines/reproduce/sweep.js';
-import { WorkExceeded } from '../../../src/engines/reproduce/work.js';
+import { fitSweep } from '../../../src/engines/reproduce/slopes.js';
+import { runSweep } from '../../../src/engines/reproduce/sweep.js';
 import { theoremUnderTest } from '../../../src/model/simulation/prepareTestCase.js';
 import { explainReproduction } from '../../../src/output/format/reproduction.js';
 import { library } from '../../support/library.js';
@@ -110,13 +110,8 @@ it('counts the inner steps of an iteration against the limit on work', () => {
     theorem({ method: rule, assumes: CONVEX.split(' ') as never, claim: 'gap <= L*D^2/(k + 1)' }),
     library,
   );
-  const sweep = new Sweep(planExperiment(underTest, underTest.theorem.claims[0]), {
-    seed: 1,
-    runs: 4,
-    workLimit: 1e6,
-    report() {},
-  });
-  expect(() => sweep.first(1)).toThrow(WorkExceeded);
+  const experiment = planExperiment(underTest, underTest.theorem.claims[0]);
+  expect(() => judgeRate(experiment, { seed: 1, workLimit: 1e6, report() {} })).toThrow('exceeds the limit on work');
 });
 
 it('does not count a control that reaches the limit on work as a failed one', () => {
@@ -125,8 +120,9 @@ it('does not count a control that reaches the limit on work as a failed one', ()
     theoremUnderTest(id, library.theorems[id], library),
     rateClaims(library.theorems[id])[0],
   );
-  const sweep = new Sweep(experiment, { seed: 1, runs: 4, workLimit: 2e6, report() {} });
-  expect(runControls(sweep, fitSweep(sweep)).caveat).toContain('reached the limit on work');
+  const sweep = runSweep(experiment, { seed: 1, runs: 4, report() {} });
+  const limited = { ...sweep, options: { ...sweep.options, workLimit: sweep.work } };
+  expect(runControls(limited, fitSweep(sweep)).caveat).toContain('reached the limit on work');
 });
 
 it('shows that a longer delay needs a shorter step', () => {

@@ -1,6 +1,6 @@
 /** The tests of the cells must reject the weak experiments that they are meant to keep out. */
 import { describe, expect, it } from 'vitest';
-import { trustedExperiment } from '../../../src/api/experiments/declaredExperiments.js';
+import { auditedExperiment } from '../../../src/api/experiments/declaredExperiments.js';
 import { runExperiment } from '../../../src/api/experiments/reproduceTheorem.js';
 import { type CaseInput, type ExperimentSpec, on } from '../../../src/index.js';
 import {
@@ -14,7 +14,7 @@ import {
 import { classDefects } from './runClass.js';
 
 const experimentOn = (theorem: string, testCase: CaseInput, last: number, fields?: Partial<ExperimentSpec>) =>
-  trustedExperiment({ theorem, on: testCase, sweep: { k: [1, last] }, xLabel: '', yLabel: '', ...fields });
+  auditedExperiment({ theorem, on: testCase, sweep: { k: [1, last] }, xLabel: '', yLabel: '', ...fields });
 
 describe('the test of the class', () => {
   const BOWL = 'most iterates are in a bowl';

@@ -6,7 +6,7 @@
  * share of the error, or else an idle one could be added to any bowl.
  */
 
-import type { Experiment } from '../../../src/engines/reproduce/definition.js';
+import type { Experiment } from '../../../src/engines/reproduce/experiment.js';
 import type { Method } from '../../../src/model/definitions/method.js';
 import type { Step } from '../../../src/model/definitions/methodContext.js';
 import { losses } from '../../../src/model/problems/oracles/losses.js';

@@ -5,7 +5,7 @@ import type { Theorem } from '../../../model/definitions/theorem.js';
 import { inEngineSymbols } from '../../../model/simulation/describe.js';
 import type { GivenValues } from '../../../model/simulation/givenValues.js';
 import type { LoadedTheorem } from '../../../model/simulation/registry.js';
-import type { SelectedMethod } from './methodAlone.js';
+import type { SelectedMethod } from './standaloneMethod.js';
 
 /** One curve, with one value for each given parameter. */
 export type Curve = {

@@ -88,7 +88,7 @@ function describeTraining(outcomes: readonly Outcome[]): string[] {
 
 /** Lists the parameters of a curve, and marks those that the user did not give. */
 export function describeParameters(curve: Curve, outcome: Outcome, on: RunnableProblem): string[] {
-  const parts = (outcome.alone ? ofMethod(curve, outcome) : ofTheorem(curve, outcome, on)).filter(Boolean);
+  const parts = (outcome.standalone ? ofMethod(curve, outcome) : ofTheorem(curve, outcome, on)).filter(Boolean);
   append(parts, describeTraining([outcome]));
   const arbitrary = describeArbitraryValues(outcome.plan.underTest, outcome.plan.testCase);
   return [
@@ -97,8 +97,8 @@ export function describeParameters(curve: Curve, outcome: Outcome, on: RunnableP
   ];
 }
 
-function ofMethod({ named, values: given }: Curve, { alone, parameters }: Outcome): string[] {
-  const { values } = alone!;
+function ofMethod({ named, values: given }: Curve, { standalone, parameters }: Outcome): string[] {
+  const { values } = standalone!;
   const text = (name: string): string => {
     const number = name in parameters ? [shortValue(parameters[name])] : [];
     return [name, ...(typeof values[name] === 'string' ? [values[name]] : []), ...number].join(' = ');

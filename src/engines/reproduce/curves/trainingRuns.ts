@@ -9,11 +9,11 @@ import { prepare } from '../../../model/simulation/prepareRuns.js';
 import { buildSetup, floatField, scopeOf } from '../../../model/simulation/prepareTestCase.js';
 import { trainingSizes } from '../../../model/simulation/training.js';
 import { seededStreams } from '../../../numerics/random.js';
-import type { Prices } from '../cost.js';
+import type { OracleCosts } from '../cost.js';
 import { CostMeter } from '../cost.js';
 import type { RunPlan } from '../planRun.js';
 import { withoutClaim } from '../planRun.js';
-import { buildPart, type ProblemParts, pricesOf, withScenario } from '../problem/parts.js';
+import { buildPart, oracleCostsOf, type ProblemParts, withScenario } from '../problem/parts.js';
 import type { Curve } from './curve.js';
 
 /** By default, a training set has half of the examples, and at most this many. */
@@ -59,7 +59,7 @@ export function onPopulation({ loaded, values }: Curve, given: ProblemParts): Tr
   return { parts, values: { ...Object.fromEntries(sizes), ...values }, training };
 }
 
-/** A hypothesis such as `n = 200` overrides the usual size. */
+/** Clamps the usual size to the range that a hypothesis such as `n = 200` allows. */
 function nearestIn(rule: ParameterRule, size: number): number {
   if (rule.kind !== 'range') return size;
   return Math.min(Math.max(size, constantValue(rule.low) ?? 0), constantValue(rule.high) ?? Infinity);
@@ -78,15 +78,12 @@ function poolWorkers({ pooled, library, instance: { network } }: ProblemParts): 
   return { ...parts, library: extended, instance: { ...parts.instance, network } };
 }
 
-/**
- * If the problem has mini-batches, and the method asks for stochastic gradients, it gets them in place of single
- * examples.
- */
+/** Gives a method that uses stochastic gradients the mini-batches of the problem, in place of single examples. */
 export function withBatches(plan: RunPlan, parts: ProblemParts): RunPlan {
   const { batch = 1, instance } = parts;
   if (batch === 1) return plan;
   const { underTest } = plan;
-  const meter = new CostMeter(pricesOf(parts, false), plan.isGossip);
+  const meter = new CostMeter(oracleCostsOf(parts, false), plan.isGossip);
   const theorem = { ...underTest.theorem, method: meter.watch(underTest.theorem.method!), measures: [] };
   prepare({ ...underTest, theorem }, plan.testCase, 'float64').run(seededStreams(0), [1], true);
   if (!meter.calls.sample) return plan;
@@ -101,10 +98,10 @@ export function sizesOf({ underTest, testCase }: RunPlan): { n: number; m: numbe
   return trainingSizes(underTest.theorem, scope, floatField);
 }
 
-/** A pass reads the training set, and not the population. */
-export function pricesOnTrainingSet(prices: Prices, plan: RunPlan): Prices {
+/** Returns the oracle costs if a pass reads the training set, and not the population. */
+export function costsOnTrainingSet(oracleCosts: OracleCosts, plan: RunPlan): OracleCosts {
   const { n, m } = sizesOf(plan);
   const workers = plan.underTest.theorem.training!.hasWorkers ? new Array<number>(n).fill(m) : undefined;
-  const batch = (plan.testCase.instance.noise && prices.batch) ?? 1;
-  return { ...prices, examples: n * m, workers, batch, samplesComponent: false };
+  const batch = (plan.testCase.instance.noise && oracleCosts.batch) ?? 1;
+  return { ...oracleCosts, examples: n * m, workers, batch, samplesComponent: false };
 }

@@ -37,7 +37,7 @@ export function onSplitRows(plan: RunPlan): RunPlan {
   return { ...plan, underTest, ...withoutClaim(plan), reason: UNEQUAL_DATA, hasSplitRows: true };
 }
 
-/** A worker is recognized by its stream of samples. */
+/** Lets each worker of a method sample its own rows. A worker is recognized by its stream of samples. */
 export function withOwnRows(method: Method): Method {
   const init: Method['init'] = (context, values) => {
     const workers = new Map<Stream, number | undefined>();

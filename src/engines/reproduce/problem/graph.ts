@@ -34,7 +34,7 @@ function reject(problem: string, advice: string): never {
 const certified = (graph: Declared<Network>): Network =>
   withFacts<Network>(graph, ['doubly-stochastic', 'mixing(rho)'].map(requirement), 'network');
 
-/** The edges of a name or an adjacency matrix get Metropolis weights. */
+/** Builds a network. The edges of a named graph or an adjacency matrix get Metropolis weights. */
 export function buildNetwork(graph: Graph, nodes: number): Network {
   if (nodes < 2) reject('a network needs at least 2 workers', 'Add workers: 10.');
   if (typeof graph === 'string') return withEdges(nodes, GRAPHS[graph]);

@@ -14,7 +14,7 @@ import { fixedScenario, type Scenario } from '../../../model/problems/scenario.j
 import type { ComposedInstance, NamedInstance } from '../../../model/simulation/prepareTestCase.js';
 import { allFacts, type Library, satisfiesAll, scenarioNamed } from '../../../model/simulation/registry.js';
 import { hash } from '../../../numerics/random.js';
-import type { Prices } from '../cost.js';
+import type { OracleCosts } from '../cost.js';
 import { miniBatches } from '../miniBatches.js';
 import type { Accuracy } from '../optimum.js';
 import { shortValue } from '../setting.js';
@@ -208,7 +208,7 @@ function withNoise(
   return withPart(parts, 'noise', `random signs with variance ${formatNumber(variance!, 3)}`, signs);
 }
 
-/** The noise of sampling one component, with the constants that follow from those of the components. */
+/** Builds the noise of sampling one component, with the constants that follow from those of the components. */
 function oneComponent({ library }: ProblemParts, host: Problem): Noise {
   if (!host.components)
     throw new InstanceError({
@@ -247,7 +247,7 @@ export function withZeroPenalty(parts: ProblemParts): ProblemParts {
 }
 
 /** Returns the number of examples that each kind of gradient reads. */
-export function pricesOf(parts: ProblemParts, countsRounds: boolean): Prices {
+export function oracleCostsOf(parts: ProblemParts, countsRounds: boolean): OracleCosts {
   const objective = buildPart<Problem>(parts, 'objective')!;
   const { examples = objective.components?.length ?? 1, shards, batch, instance } = parts;
   return {

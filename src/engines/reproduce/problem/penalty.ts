@@ -33,7 +33,7 @@ export interface Penalty extends Pick<Problem, 'linearMinimizer'> {
   readonly facts: Facts;
 }
 
-/** @returns Undefined if h is 0. */
+/** Builds the term h, or returns undefined if it is 0. */
 export function buildPenalty({ l1, constraint, prox, penalty }: PenaltyOptions, dim: number): Penalty | undefined {
   const given = Object.entries({ l1, constraint, prox }).flatMap(([name, value]) => (value ? name : []));
   if (given.length > 1)

@@ -57,7 +57,7 @@ function listedShards(count: number, split: ArrayLike<number>, workers?: number)
   return idle < 0 ? shards : reject('split', `worker ${idle} has no row`, advice);
 }
 
-/** The factor of a worker's mean loss, with which the mean over the workers is the mean over all rows. */
+/** Returns the factor of a worker's mean loss, with which the mean over the workers is the mean over all rows. */
 export const shardWeight = (shard: readonly number[], { shards, count }: Rows): number =>
   (shard.length * shards!.length) / count;
 

@@ -5,8 +5,8 @@
 import { describe, expect, it } from 'vitest';
 import { tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.js';
 import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.js';
-import { trustedExperiment } from '../../../../src/api/experiments/declaredExperiments.js';
-import { Sweep } from '../../../../src/engines/reproduce/sweep.js';
+import { auditedExperiment } from '../../../../src/api/experiments/declaredExperiments.js';
+import { runSweep } from '../../../../src/engines/reproduce/sweep.js';
 import * as math from '../../../../src/math.js';
 import { type CaseInput, on } from '../../../../src/model/definitions/caseSpec.js';
 import { barzilaiBorwein } from '../../../../src/model/library/methods/gradientSteps.js';
@@ -22,8 +22,8 @@ const close = (values: readonly number[]) => values.map((value) => expect.closeT
 /** Returns the left side of a claim at k = 1 to 4, for a theorem that defines its own iterates. */
 function leftSides(theorem: string, claim: string, input: CaseInput): number[] {
   const axes = { xScale: 'linear', xLabel: 'iterations', yLabel: 'left side' } as const;
-  const experiment = trustedExperiment({ theorem, claim, on: input, sweep: { k: [1, 4] }, ...axes });
-  return new Sweep(experiment, { seed: 1, runs: 1, report() {} }).first(4).map(([{ value }]) => value);
+  const experiment = auditedExperiment({ theorem, claim, on: input, sweep: { k: [1, 4] }, ...axes });
+  return runSweep(experiment, { seed: 1, runs: 1, report() {} }).samples.map(([{ value }]) => value);
 }
 
 describe('on a sum of three parabolas', () => {

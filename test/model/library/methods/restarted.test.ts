@@ -1,6 +1,6 @@
 /** The restart rules never apply on a convex function, so they are tested on a sum of cosines. */
 import { expect, it } from 'vitest';
-import { trustedExperiment } from '../../../../src/api/experiments/declaredExperiments.js';
+import { auditedExperiment } from '../../../../src/api/experiments/declaredExperiments.js';
 import { on } from '../../../../src/index.js';
 import { addScaled, dot, norm, sum } from '../../../../src/math.js';
 import { cosineWaves, dentedParabola } from '../../../../src/scenarios.js';
@@ -21,7 +21,7 @@ it.each([
   ['momentum/conjugate-gradient-polak-ribiere', {}, ofPolakRibiere],
 ])('takes a gradient step in %s exactly when |y|^2 has exceeded its limit', (theorem, parameters, limit) => {
   const spec = { theorem, claim: 'nonconvex', on: on(problem, { ...parameters, M: 1 }), xLabel: '', yLabel: '' };
-  const experiment = trustedExperiment({ ...spec, sweep: { k: [1, 8] } });
+  const experiment = auditedExperiment({ ...spec, sweep: { k: [1, 8] } });
   const x = iteratesOf(experiment, experiment.casesAt(8)[0], weights.length).map((iterate) => [...iterate]);
   const steps = x.slice(1).map((next, k) => ({
     s: addScaled(next, -1, x[k]),
@@ -37,7 +37,7 @@ it.each([
 it('keeps the Polak-Ribière method at a minimizer that its search has found up to rounding', () => {
   const dented = dentedParabola({ L: 10, concavity: 0.1, kink: 0.1521036497312574, theta: 0.5, start: 5 });
   const spec = { theorem: 'momentum/conjugate-gradient-polak-ribiere', claim: 'pl', xLabel: '', yLabel: '' };
-  const experiment = trustedExperiment({ ...spec, on: on(dented, { M: 10 }), sweep: { k: [1, 8] } });
+  const experiment = auditedExperiment({ ...spec, on: on(dented, { M: 10 }), sweep: { k: [1, 8] } });
   const distances = iteratesOf(experiment, experiment.casesAt(8)[0], 1).map(([x]) => Math.abs(x));
   expect(Math.max(...distances.slice(1))).toBeLessThan(1e-12);
 });

@@ -14,7 +14,7 @@ import { theorem as defineTheorem } from '../../../model/reader/theorem.js';
 import type { AssumptionText } from '../../../model/reader/theoremSpec.js';
 import { advisesWhere, withoutWhere } from '../../../model/reader/withoutWhere.js';
 import type { GivenValues } from '../../../model/simulation/givenValues.js';
-import { unlessRejected } from '../definition.js';
+import { unlessRejected } from '../experiment.js';
 import { USUAL_VALUES } from './usualValues.js';
 
 /** A method in code, or the lines of an update rule. */
@@ -29,7 +29,7 @@ export const titleOf = (selected: SelectedMethod): string =>
 const CONSTANTS = ['L', 'Lmax', 'mu', 'G', 'sigma2'];
 
 /** A theorem without claims whose method has formulas for its parameters. */
-export interface MethodAlone {
+export interface StandaloneMethod {
   readonly theorem: Theorem;
   /** The usual values that the method gets, after the given ones. */
   readonly values: GivenValues;
@@ -53,7 +53,7 @@ export function bindToProblem(
   given: GivenValues,
   ofProblem: Readonly<Record<string, number>>,
   advise = adviseAt,
-): MethodAlone {
+): StandaloneMethod {
   const title = titleOf(original);
   const system = namedSystemOf(original);
   const selected = system?.lines ?? original;
@@ -113,7 +113,7 @@ function rejectMissingConstant(title: string, symbol: string, values: GivenValue
   });
 }
 
-/** A system has no list of parameters. Without a value that it needs, it has a free parameter or cannot be read. */
+/** Tests whether a system needs a value: without it, the system has a free parameter or cannot be read. */
 function isNeededBySystem(read: (where: Definitions) => Theorem, where: Definitions, key: string): boolean {
   const { [key]: _value, ...others } = where;
   const count = (values: Definitions): number =>
@@ -132,7 +132,7 @@ const ORACLE_ASSUMPTIONS: readonly AssumptionText[][] = [
   ['doubly-stochastic'],
 ];
 
-/** The reader also needs a claim. It is then dropped. */
+/** Reads a method as a theorem. The reader needs a claim, which is then dropped. */
 function readMethod(
   title: string,
   text: MethodText,
@@ -177,7 +177,7 @@ function readMethod(
 }
 
 /** Returns the numbers of the values. A formula with the counter has none. */
-export function evaluateValues({ values, constants }: MethodAlone, scope: Readonly<Record<string, number>>) {
+export function evaluateValues({ values, constants }: StandaloneMethod, scope: Readonly<Record<string, number>>) {
   const numbers: Record<string, number> = {};
   const ofProblem = Object.entries({ ...scope, ...constants }).filter(([name]) => !(name in values));
   // Each pass evaluates at least one more formula, since they have no cycle.

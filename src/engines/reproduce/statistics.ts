@@ -1,12 +1,13 @@
 /**
- * The statistics of an experiment, which sweeps one variable x to show that a theorem's rate occurs: the measured
- * value at each x, the exponent of the fitted power law with its interval, and the test of the bound.
+ * Computes the statistics of an experiment: the mean or quantile of the runs at each point, the test of that statistic
+ * against its bound, and the exponent of a power law with its interval.
  */
 
 import { evaluate } from '../../language/ir/formula.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import { mean } from '../../model/library/computations/vectors.js';
 import { fitLine } from '../../numerics/fitLine.js';
+import type { Scalar } from '../../numerics/spaces/space.js';
 import { clopperPearsonUpper } from '../testing/statistics/limits.js';
 import type { Cost } from './cost.js';
 
@@ -28,6 +29,8 @@ export interface Sample {
   readonly iteration?: number;
   /** On a given problem: the cost of the run up to this point. */
   readonly cost?: Cost;
+  /** The constants, the parameters and the measured values, if the sample is one iteration of a run. */
+  readonly scope?: Readonly<Record<string, Scalar>>;
 }
 
 /** The independent runs at one point. */
@@ -43,6 +46,8 @@ export interface Point {
   readonly bound: number;
 }
 
+/** Exponents that differ by at most this much count as equal. */
+export const SLOPE_TOLERANCE = 0.1;
 /**
  * Runs are pooled into at most this many groups. A jackknife that deletes single runs is inconsistent for a quantile.
  */
@@ -67,19 +72,25 @@ export function summarize(samples: Samples, statistic: Statistic): Point {
   return { x: mean(samples.map(({ x }) => x)), measured, bound: mean(samples.map(({ bound }) => bound)) };
 }
 
+/** Returns the points before the first whose measured value is not finite. */
+export function finitePrefix(points: readonly Point[]): readonly Point[] {
+  const end = points.findIndex(({ measured }) => !Number.isFinite(measured));
+  return end < 0 ? points : points.slice(0, end);
+}
+
 export function statisticOf({ quantifier }: Claim, scope: Readonly<Record<string, number>>): Statistic {
   if (quantifier.kind !== 'with-probability') return { kind: quantifier.kind === 'every-run' ? 'every-run' : 'mean' };
   return { kind: 'quantile', failureProbability: evaluate(quantifier.delta, scope) };
 }
 
-/** Student's 95% interval of the mean, for display. For more than ten runs it is up to 15% too wide. */
+/** Returns Student's 95% interval of the mean, for display. For more than ten runs it is up to 15% too wide. */
 export function meanInterval(samples: Samples): { low: number; high: number } | undefined {
   const values = samples.map(({ value }) => value);
   const radius = T_975[Math.min(GROUPS, values.length) - 2] * Math.sqrt(variance(values) / (values.length - 1));
   return Number.isFinite(radius) ? { low: mean(values) - radius, high: mean(values) + radius } : undefined;
 }
 
-/** The least-squares slope on log-log axes. It is NaN unless all values are positive and finite. */
+/** Fits the least-squares slope on log-log axes. It is NaN unless all values are positive and finite. */
 export const exponentOf = (points: readonly Point[], side: 'measured' | 'bound' = 'measured'): number =>
   fitLine(
     points.map(({ x }) => Math.log(x)),
@@ -108,7 +119,7 @@ export function isPowerLaw(points: readonly Point[]): boolean {
   return points.length > 2 && fitLine(logX, logY).determination >= Math.max(POWER_LAW_DETERMINATION, ofGeometric);
 }
 
-/** The half-width of the exponent's 95% interval, by a grouped jackknife over independent runs. */
+/** Estimates the half-width of a slope's 95% interval, by a grouped jackknife over independent runs. */
 export function jackknife(
   points: readonly Samples[],
   statistic: Statistic,
@@ -126,13 +137,16 @@ export function jackknife(
   return T_975[groups - 2] * Math.sqrt((groups - 1) * variance(exponents));
 }
 
-/** The standard error of the mean excess. It is 0 for a single run. */
+/** Returns the standard error of the mean excess. It is 0 for a single run. */
 export function standardError(samples: Samples): number {
   const excesses = samples.map(({ excess }) => excess);
   return samples.length > 1 ? Math.sqrt(variance(excesses) / (samples.length - 1)) : 0;
 }
 
-/** Whether the left side exceeds the bound at one point, by more than rounding and sampling error. */
+/**
+ * Tests whether the left side exceeds the bound at one point, by more than rounding and sampling error. A mean gets
+ * Student's one-sided test, and a quantile the binomial test, both at the level 0.001.
+ */
 export function exceedsBound(samples: Samples, statistic: Statistic): boolean {
   const failures = samples.filter(({ exceeds }) => exceeds).length;
   if (failures === 0 || statistic.kind === 'every-run' || samples.length === 1) return failures > 0;
@@ -143,6 +157,15 @@ export function exceedsBound(samples: Samples, statistic: Statistic): boolean {
     mean(samples.filter((_, run) => run % groups === group).map(({ excess }) => excess)),
   );
   return mean(means) > T_999[groups - 2] * Math.sqrt(variance(means) / (groups - 1));
+}
+
+/** Returns the runs, and for an equality also their mirror image, since it fails below its right side too. */
+export function failingSides({ is }: Pick<Claim, 'is'>, runs: Samples): Samples[] {
+  if (is !== '=') return [runs];
+  return [
+    runs,
+    runs.map((sample) => ({ ...sample, value: -sample.value, bound: -sample.bound, excess: -sample.excess })),
+  ];
 }
 
 /** A run has diverged if its measure has grown by this factor. */

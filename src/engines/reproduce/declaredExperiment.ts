@@ -1,130 +1,28 @@
-/**
- * Validates the description of an experiment, and builds its test cases.
- *
- * An experiment shows that a theorem's rate really occurs. It sweeps one variable, such as k or the condition number,
- * over several decades, and compares the slope on log-log axes with the slope of the bound.
- */
+/** Validates an experiment that is written down, as an `ExperimentSpec`, and builds its test cases. */
 
-import { BoundlabError, DefinitionError, formatValue, UnsupportedError } from '../../common/errors.js';
+import { DefinitionError, formatValue } from '../../common/errors.js';
 import { suggestKnown } from '../../common/suggestions.js';
 import { type Check, checkFields, code, flag, integer, text } from '../../common/validateFields.js';
-import { literal } from '../../language/ir/build.js';
-import { dimension, sameDimension } from '../../language/ir/dimension.js';
-import { keysOfMeasure } from '../../language/ir/formula.js';
-import { standardSymbol } from '../../language/ir/symbolTable.js';
-import { formulaText } from '../../language/print/formula.js';
 import { type CaseInput, on, type Values } from '../../model/definitions/caseSpec.js';
 import type { Claim } from '../../model/definitions/claim.js';
-import type { CellClaim } from '../../model/definitions/surveyPosition.js';
 import type { Ablation, DeclaredCase, Theorem } from '../../model/definitions/theorem.js';
-import type { ExperimentSpec, Tuning } from '../../model/reader/experimentSpec.js';
+import { AXES } from '../../model/problems/assumption.js';
+import type { ExperimentSpec } from '../../model/reader/experimentSpec.js';
+import { resolveDeclaredCase, type TestCase, type TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
+import { exactTestCase, ruledOut } from '../../model/simulation/userTestCase.js';
 import {
-  resolveDeclaredCase,
-  type TestCase,
-  type TheoremUnderTest,
-  theoremUnderTest,
-} from '../../model/simulation/prepareTestCase.js';
-import { pow } from '../../numerics/pow.js';
-import { hasLinearRate } from './boundDecay.js';
-import type { CostMeter } from './cost.js';
-import type { Point } from './fit.js';
-
-/** No experiment fits a claim. The message is the reason. */
-export class NoExperiment extends UnsupportedError {}
-
-/** One point of an experiment. The optional fields are set on a problem that the user gives. */
-export interface Case extends TestCase {
-  /** The theorem with the problem and the values of this point, in place of that of the experiment. */
-  readonly underTest?: TheoremUnderTest;
-  /** Why the bound does not apply at this point. */
-  readonly whyNoBound?: string;
-  /** Set if the workers of a control must be given their own rows too. */
-  readonly hasSplitRows?: boolean;
-  /** Counts the cost of the method's runs. */
-  readonly monitor?: { readonly meter: CostMeter; watch(theorem: Theorem): Theorem };
-}
-
-/** What limits the conclusions from a problem that the user gives. */
-export interface GivenProblem {
-  /** Why an excess over the bound says nothing against the theorem. */
-  readonly doubt?: string;
-  /** Whether the constants or the measured values are only estimates, so that the bound is not tested. */
-  readonly isEstimated: boolean;
-  /** Below this value, the left side shows the error of a computed optimum. */
-  readonly accuracy: number;
-  /** Whether the components are workers, and not rows. */
-  readonly isSplit: boolean;
-  /** L/mu. It is infinite if the problem has no such constants. */
-  readonly kappa: number;
-  /** The option that is most likely to improve `kappa`. */
-  readonly remedy?: string;
-  /** The most iterations of a run whose length the user has not chosen. */
-  readonly budget?: number;
-}
-
-/** An experiment that a theorem declares, or that was planned from its statement. */
-export interface Experiment {
-  readonly spec: Partial<ExperimentSpec>;
-  /** The complete theorem. */
-  readonly original: TheoremUnderTest;
-  /** The ablation that the field `without` names. */
-  readonly ablation?: Ablation;
-  /** Further parameters with which the ablation runs, by the name of the resulting control. */
-  readonly tunings?: Readonly<Record<string, Tuning>>;
-  /** The location for error messages. */
-  readonly where: string;
-  /** The theorem, reduced to the demonstrated claim and the measures that this claim needs. */
-  readonly underTest: TheoremUnderTest;
-  readonly claim: Claim;
-  /** The name of the swept variable, and its values. */
-  readonly swept: string;
-  readonly values: readonly number[];
-  /** A further value, for the case that lower-order terms of the bound still matter at the last one. */
-  readonly next?: number;
-  /**
-   * Set for an experiment of the survey. The tests of the repository validate its constants, and show that the method
-   * keeps up with the bound on its problem. So a slower decay is a failure.
-   */
-  readonly isTrusted?: boolean;
-  /** A smaller number of runs that is tried first. It suffices if the curve then keeps up with its bound. */
-  readonly firstRuns?: number;
-  /**
-   * Set for a scaling cell of the survey. The method attains the exponent of its bound, so any other one does not pass.
-   */
-  readonly isScaling?: boolean;
-  readonly law?: CellClaim['law'];
-  /** The test cases at one value, of which the hardest counts. In a sweep over k, the value is the horizon. */
-  readonly casesAt: (value: number) => readonly Case[];
-  /** Set if the problem is not the experiment's own. */
-  readonly given?: GivenProblem;
-  /** Lets the measured points end a sweep early. It returns how many of them to keep, or undefined to go on. */
-  readonly findEnd?: (points: readonly Point[]) => number | undefined;
-  /** Set if the experiment is declared, so that its formulas can be evaluated on another problem. */
-  readonly declaredAt?: (value: number) => DeclaredCase;
-  /** Whether `stepsTo` counts gradients instead of iterations, because the length of an epoch is tuned. */
-  readonly countsGradients?: boolean;
-  /** Whether the parameters minimize the bound at each point. */
-  readonly isTuned?: boolean;
-  /** The limit on the work of each sweep. A declared experiment has none. */
-  readonly workLimit?: number;
-}
-
-/** Stands for the claim of a curve without a bound. Only its left side is used. */
-export const NO_BOUND: Claim = {
-  left: literal(0),
-  is: '<=',
-  right: literal(0),
-  assumes: [],
-  quantifier: { kind: 'in-expectation' },
-  expected: 'holds',
-  nonNegative: false,
-};
-
-/** A slope needs four points. */
-export const FEWEST_POINTS = 4;
-
-/** The number of runs at each point, unless an experiment declares another. */
-export const DEFAULT_RUNS = 4;
+  type DeclaredExperiment,
+  type Experiment,
+  FEWEST_POINTS,
+  isLowerBound,
+  isOfRuns,
+  isUpperBound,
+  logSpaced,
+  observesOneRun,
+  reduceToClaim,
+  showsLinearRate,
+  sweepsIterations,
+} from './experiment.js';
 
 function sweepAbove(limit: number, ends: string): Check {
   return (value) => {
@@ -167,22 +65,6 @@ const FIELDS: Readonly<Record<keyof ExperimentSpec, Check>> = {
   yScale: isScale,
 };
 
-/** Whether the swept variable counts iterations. */
-export const sweepsIterations = ({ swept }: Pick<Experiment, 'swept'>): boolean => swept === 'k' || swept === 'T';
-
-/**
- * Whether all points come from one run. In a theorem about data, k is an input, so each point has its own test case.
- */
-export const observesOneRun = ({ kind }: Theorem, swept: string): boolean => swept === 'k' && kind !== 'data';
-
-/** The theorem with the problem of one point. */
-export const underTestOf = ({ underTest }: Pick<Experiment, 'underTest'>, testCase: Case): TheoremUnderTest =>
-  testCase.underTest ?? underTest;
-
-/** In one run under a bound that falls geometrically, the factor per iteration is fitted, and not an exponent. */
-export const showsLinearRate = ({ claim, swept }: Pick<Experiment, 'claim' | 'swept'>): boolean =>
-  swept === 'k' && hasLinearRate(claim);
-
 /**
  * Spaces the values of a sweep. A linear rate gets a linear axis, on which it is a straight line.
  *
@@ -211,7 +93,7 @@ export function spaceSweep(
  *
  * @throws {@link DefinitionError} if a field is invalid.
  */
-export function parseExperiment(underTest: TheoremUnderTest, spec: ExperimentSpec, field: string): Experiment {
+export function parseExperiment(underTest: TheoremUnderTest, spec: ExperimentSpec, field: string): DeclaredExperiment {
   const where = `theorem ${underTest.id}, ${field}`;
   checkExperimentFields(spec, where);
   return readExperiment(underTest, spec, where);
@@ -235,7 +117,7 @@ export function checkExperimentFields(spec: Partial<ExperimentSpec>, where: stri
  *
  * @throws {@link DefinitionError} if the fields do not fit together, or do not fit the theorem.
  */
-export function readExperiment(underTest: TheoremUnderTest, spec: ExperimentSpec, where: string): Experiment {
+export function readExperiment(underTest: TheoremUnderTest, spec: ExperimentSpec, where: string): DeclaredExperiment {
   const missing = ([spec.observe ? 'observe' : 'on', 'sweep'] as const).find((field) => spec[field] === undefined);
   if (missing) throw new DefinitionError({ where, problem: `the field "${missing}" is missing` });
   expectCompatibleFields(underTest.theorem, spec, where);
@@ -247,6 +129,9 @@ export function readExperiment(underTest: TheoremUnderTest, spec: ExperimentSpec
   const declaredAt = (value: number): DeclaredCase => declaredCaseAt(spec, { underTest: reduced, swept, where }, value);
   return {
     ...sweep,
+    kind: 'declared',
+    isAudited: false,
+    isScaling: false,
     where,
     original: underTest,
     underTest: reduced,
@@ -299,7 +184,7 @@ function expectEffectiveSweep(theorem: Theorem, spec: ExperimentSpec, where: str
     reject('an experiment cannot be observed at chosen iterations', 'Sweep T or a parameter, without stepsTo.');
 }
 
-/** Only an ablation that changes the method has a run of its own on the same problem. */
+/** Finds an ablation by its name. It must change the method, so that it has a run of its own on the same problem. */
 export function findAblation({ ablations }: Theorem, name: string | undefined, where: string): Ablation | undefined {
   if (name === undefined) return undefined;
   const changes = ablations.filter((ablation) => ablation.method ?? ablation.with ?? ablation.observe);
@@ -322,21 +207,6 @@ export function findAblation({ ablations }: Theorem, name: string | undefined, w
   });
 }
 
-const isOfRuns = ({ quantifier }: Claim): boolean =>
-  ['every-run', 'in-expectation', 'with-probability'].includes(quantifier.kind);
-
-export const isUpperBound = (claim: Claim): boolean => claim.is === '<=' && isOfRuns(claim);
-
-/** A lower bound on every run, such as that of a counterexample. Its points are tested, and no slope is fitted. */
-export const isLowerBound = ({ is, quantifier }: Claim): boolean => is === '>=' && quantifier.kind === 'every-run';
-
-/** A claim with O(...) has a slope, but no value that could be exceeded. */
-export const hasExplicitBound = ({ original, claim }: Experiment): boolean => original.theorem.claims.includes(claim);
-
-/** Whether a symbol has the unit of 1/L. */
-export const isStepSize = ({ symbolInfo }: Theorem, name: string): boolean =>
-  sameDimension(dimension(standardSymbol(name, symbolInfo)?.unit ?? '1'), dimension('X^2/F'));
-
 export function demonstratedClaim({ claims }: Theorem, spec: ExperimentSpec, where: string): Claim {
   const stated = claims.filter(({ expected }) => expected === 'holds');
   const claim = spec.claim === undefined ? stated[0] : stated.find(({ name }) => name === spec.claim);
@@ -358,29 +228,8 @@ export function demonstratedClaim({ claims }: Theorem, spec: ExperimentSpec, whe
 }
 
 /**
- * Reduces a theorem to one claim. The measures of other claims are dropped, because one that evaluates f at every
- * iteration can dominate the cost.
+ * Returns an arithmetic progression. Its values are rounded as in {@link logSpaced}, but not in a range like [0, 1].
  */
-export function reduceToClaim({ id, theorem, library }: TheoremUnderTest, claim: Claim): TheoremUnderTest {
-  const single: Theorem = {
-    ...theorem,
-    assumptions: [...theorem.assumptions, ...claim.assumes],
-    claims: [claim],
-  };
-  const { mentioned } = theoremUnderTest(id, single, library);
-  const measures = theorem.measures.filter(({ symbol }) => keysOfMeasure(symbol).some((key) => mentioned.has(key)));
-  return theoremUnderTest(id, { ...single, measures }, library);
-}
-
-/** Values from `first` to `last` in geometric progression. If both are integers, the values are distinct integers. */
-export function logSpaced(first: number, last: number, count: number): number[] {
-  const values = Array.from({ length: count }, (_, i) =>
-    i === count - 1 ? last : first * pow(last / first, i / (count - 1)),
-  );
-  return Number.isInteger(first) && Number.isInteger(last) ? [...new Set(values.map(Math.round))] : values;
-}
-
-/** Like {@link logSpaced}, in arithmetic progression. A range such as [0, 1] is not rounded. */
 function evenlySpaced(first: number, last: number, count: number): number[] {
   const values = Array.from({ length: count }, (_, i) => first + ((last - first) * i) / (count - 1));
   const isCount = Number.isInteger(first) && Number.isInteger(last) && Math.abs(last - first) > 1;
@@ -418,17 +267,30 @@ function declaredCaseAt(
   return declaredCase;
 }
 
-/** Returns undefined if a computation rejects its input with a {@link BoundlabError}. */
-export function unlessRejected<T>(compute: () => T): T | undefined {
-  try {
-    return compute();
-  } catch (error) {
-    if (error instanceof BoundlabError) return undefined;
-    throw error;
-  }
-}
+/** Allows sizes beyond the ranges of the scenarios. */
+const unchecked = (instance: TestCase['instance']): TestCase['instance'] => ({
+  ...instance,
+  ...Object.fromEntries(AXES.flatMap((axis) => (instance[axis] ? [[axis, { ...instance[axis], beyond: true }]] : []))),
+});
 
-export function describeFailedCondition({ claim, swept }: Experiment, value: number): string {
-  const condition = claim.when ? `: ${formulaText(claim.when, claim.notation)}` : '';
-  return `the condition of the claim fails at ${swept} = ${Number(value.toPrecision(6))}${condition}`;
+/**
+ * Returns a function that validates the test case of a point. It returns equal instances as the same object, so that
+ * each problem is built only once, and throws {@link DefinitionError} outside the hypotheses of the theorem.
+ */
+export function caseValidator({ underTest, isAudited, swept, where }: DeclaredExperiment) {
+  const instances = new Map<string, TestCase['instance']>();
+  return ({ instance, parameters }: TestCase, value: number): TestCase => {
+    if (underTest.theorem.method && parameters.T === undefined)
+      throw new DefinitionError({ where, problem: 'the horizon T is missing', advice: 'Add { T: 1000 } to on(...).' });
+    const key = JSON.stringify(instance);
+    // `exactTestCase` validates the constants of an instance that is larger than its scenario's range.
+    const validated = () =>
+      exactTestCase(underTest, { instance, params: parameters, ignoresHypotheses: true }).instance;
+    if (!instances.has(key))
+      instances.set(key, isAudited && !underTest.theorem.problem ? unchecked(instance) : validated());
+    const testCase = { instance: instances.get(key)!, parameters };
+    const reason = ruledOut(underTest, testCase);
+    if (reason === undefined) return testCase;
+    throw new DefinitionError({ where, problem: `the hypotheses do not hold at ${swept} = ${value}: ${reason}` });
+  };
 }

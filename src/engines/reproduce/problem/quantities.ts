@@ -11,7 +11,7 @@ import { InstanceError } from '../../../common/errors.js';
 import { AXES, type Axis } from '../../../model/problems/assumption.js';
 import type { Network, Noise, Problem } from '../../../model/problems/problem.js';
 import { pow } from '../../../numerics/pow.js';
-import { unlessRejected } from '../definition.js';
+import { unlessRejected } from '../experiment.js';
 import { buildPart, type ProblemParts } from './parts.js';
 
 type Reader = (part: Problem & Noise & Network) => number | undefined;
@@ -53,18 +53,18 @@ function readersOf(parts: ProblemParts, name: string): [Axis, Reader][] {
 }
 
 /** Lists the quantities that a problem has, and then the fields of its scenarios. */
-export function listKnobs(parts: ProblemParts): string[] {
+export function listQuantities(parts: ProblemParts): string[] {
   const quantities = Object.keys(QUANTITIES).filter((name) => readersOf(parts, name).length > 0);
   const fields = AXES.flatMap((axis) => numericFields(parts, axis).map(([field]) => field));
   return [...new Set([...quantities, ...fields])];
 }
 
 /**
- * Sets one of the {@link listKnobs}.
+ * Sets one of the {@link listQuantities}.
  *
  * @throws {@link InstanceError} if the value is invalid, or if no single field determines the quantity.
  */
-export function withKnob(parts: ProblemParts, name: string, value: number): ProblemParts {
+export function withQuantity(parts: ProblemParts, name: string, value: number): ProblemParts {
   const withName = AXES.filter((axis) => numericFields(parts, axis).some(([field]) => field === name));
   if (withName.length > 0) return withName.reduce((changed, axis) => withField(changed, axis, name, value), parts);
   return readersOf(parts, name).reduce((changed, reader) => solveFor(changed, reader, name, value), parts);

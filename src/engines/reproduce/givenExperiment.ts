@@ -8,10 +8,11 @@ import { theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import type { LoadedTheorem } from '../../model/simulation/registry.js';
 import { explainContradictions, findContradictions } from './contradictions.js';
 import { type PlannedJob, resolutionOf, whyInconclusive } from './curves/runCurves.js';
-import { type Case, type Experiment, findAblation, NO_BOUND } from './definition.js';
+import { findAblation } from './declaredExperiment.js';
+import { type Case, type Experiment, type GivenExperiment, NO_BOUND } from './experiment.js';
 import { RunMonitor } from './sampleRuns.js';
 
-export interface ChangedExperiment extends Experiment {
+export interface ChangedExperiment extends GivenExperiment {
   /** The plan of the last point. */
   readonly last: PlannedJob;
   /** After the runs: describes an assumption of the user's function that is false at their iterates. */
@@ -31,6 +32,8 @@ const ORACLES: Readonly<Record<string, 'sample' | 'prox' | 'network'>> = {
 };
 
 /**
+ * Builds the experiment from the planned runs.
+ *
  * @param jobs - One for each value, or one for all values of k.
  * @param loaded - Missing for a method without a theorem.
  */
@@ -47,6 +50,7 @@ export function joinPoints(jobs: readonly PlannedJob[], heading: Heading, loaded
   const accuracy = resolutionOf(shared.measure?.symbol ?? soleSymbol(claim.left) ?? '', parts.accuracy) || 0;
   return {
     ...heading,
+    kind: 'given',
     last,
     original,
     claim,
@@ -56,7 +60,7 @@ export function joinPoints(jobs: readonly PlannedJob[], heading: Heading, loaded
       isEstimated,
       accuracy,
       isSplit: parts.shards !== undefined,
-      doubt: whyInconclusive(last),
+      whyInconclusive: whyInconclusive(last),
       kappa: last.on.constants.L / last.on.constants.mu || Number.POSITIVE_INFINITY,
       remedy: parts.remedy,
     },

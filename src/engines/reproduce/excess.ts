@@ -1,0 +1,158 @@
+/**
+ * Decides whether a curve exceeds its bound. Each point gets the test `exceedsBound`. A few runs with a heavy tail can
+ * fail that test by chance, so an excess must be confirmed:
+ *
+ *     declared experiment    by four times as many runs with a new seed      compareWithBound, runUntilDecided
+ *     planned or given       as in `check`, on a smaller test case           findConfirmedExcess
+ */
+
+import { maxOf } from '../../common/arrays.js';
+import { CURVE_RESOLUTION } from '../../model/simulation/tolerances.js';
+import { confirmViolation } from './confirmation.js';
+import { type Experiment, hasExplicitBound, underTestOf } from './experiment.js';
+import { inconclusive, type Judgment, threeDigits } from './judgment.js';
+import {
+  exceedsBound,
+  failingSides,
+  type Point,
+  type Sample,
+  type Samples,
+  type Statistic,
+  standardError,
+  summarize,
+} from './statistics.js';
+import type { Sweep, SweepOptions } from './sweep.js';
+
+type Sampling = Pick<SweepOptions, 'runs' | 'seed'>;
+
+/** A value at this multiple of the bound is clearly above it, even if a few runs do not make that significant. */
+export const CLEAR_FACTOR = 1.5;
+/** A mean may be this many standard errors above its bound. */
+const STANDARD_ERRORS = 3;
+/**
+ * A statistic that fails is measured once more, with this many times the runs and a seed that is larger by this much.
+ */
+const MORE_RUNS = 4;
+const SEED_OFFSET = 2 ** 30;
+
+/** The comparison of a method with its bound at all points of a sweep. */
+export interface BoundComparison {
+  readonly points: readonly Point[];
+  /** Smaller differences may be rounding errors. */
+  readonly resolution: number;
+  /** Set unless the bound holds at every point. */
+  readonly failure?: Judgment;
+  /** Whether the failure could be a sampling error. */
+  readonly needsMoreRuns?: boolean;
+}
+
+/**
+ * Tests the bound at all points of a declared experiment.
+ *
+ * @param initial - The left side at the initial point, which sets the scale of its rounding errors.
+ */
+export function compareWithBound(
+  { claim, spec, swept }: Pick<Experiment, 'claim' | 'spec' | 'swept'>,
+  samples: readonly Samples[],
+  statistic: Statistic,
+  initial = 0,
+): BoundComparison {
+  const points = samples.map((runs) => summarize(runs, statistic));
+  const sizes = points.map(({ measured }) => Math.abs(measured)).filter(Number.isFinite);
+  // A count of iterations has no rounding error, and its target is far above that of the left side.
+  const resolution = spec.stepsTo ? 0 : CURVE_RESOLUTION * Math.max(initial, maxOf(sizes));
+  const at = (i: number): string => `at ${spec.against ?? swept} = ${threeDigits(points[i].x)}`;
+  const values = (i: number): string =>
+    `${threeDigits(points[i].measured)}, but the bound is ${threeDigits(points[i].bound)}`;
+  const describe = (i: number): string =>
+    spec.stepsTo && Number.isNaN(points[i].measured)
+      ? `${at(i)} a run misses the target, which the bound reaches in ${threeDigits(points[i].bound)} steps`
+      : `${at(i)} the measured value is ${values(i)}`;
+  const sides = samples.map((runs) => failingSides(claim, runs));
+  const findPoint = (test: (runs: Samples) => boolean): number =>
+    sides.findIndex((both) => both.some((runs) => test(aboveResolution(resolution, runs))));
+
+  const exceeded = findPoint((runs) => exceedsBound(runs, statistic));
+  if (exceeded >= 0) {
+    const reason = `${describe(exceeded)}; boundlab check searches for a counterexample`;
+    const needsMoreRuns = statistic.kind !== 'every-run' && samples[0].length > 1;
+    return { points, resolution, failure: { status: 'bound exceeded', reason }, needsMoreRuns };
+  }
+  const diverged = points.findIndex(({ measured, bound }) => measured === Infinity && Number.isFinite(bound));
+  if (diverged >= 0 && claim.is !== '>=') {
+    const reason = `the method diverges: ${describe(diverged)}`;
+    return {
+      points,
+      resolution,
+      failure: { status: 'bound exceeded', reason },
+      needsMoreRuns: statistic.kind === 'quantile',
+    };
+  }
+  const missing = points.findIndex(({ measured, bound }) => !Number.isFinite(measured) || !Number.isFinite(bound));
+  if (missing >= 0) return { points, resolution, failure: inconclusive(describe(missing)) };
+  const undecided = findPoint((runs) => isSuspect(runs, statistic));
+  if (undecided < 0) return { points, resolution };
+  const failure = inconclusive(`${at(undecided)} the runs give ${values(undecided)}; use more runs`);
+  return { points, resolution, failure, needsMoreRuns: true };
+}
+
+/** Keeps only the excesses that are positive and above the resolution. */
+export const aboveResolution = (resolution: number, runs: Samples): Sample[] =>
+  runs.map((sample) => ({ ...sample, exceeds: sample.exceeds && !(sample.excess <= resolution) }));
+
+/** Whether the statistic is above the bound by too much to pass, although the excess is not significant. */
+function isSuspect(runs: Samples, statistic: Statistic): boolean {
+  if (!runs.some(({ exceeds }) => exceeds)) return false;
+  const { measured, bound } = summarize(runs, statistic);
+  if (statistic.kind === 'quantile') return measured > bound;
+  const excess = runs.reduce((sum, sample) => sum + sample.excess, 0) / runs.length;
+  // A few runs with a heavy tail have a large standard error, which must not excuse a large excess.
+  const isLarge = bound !== 0 && measured - bound > (CLEAR_FACTOR - 1) * Math.abs(bound);
+  return isLarge || excess > STANDARD_ERRORS * standardError(runs);
+}
+
+/**
+ * Measures with the given runs. If a statistic fails, fresh runs decide, because Student's test raises far more false
+ * alarms than its level says when the values are skewed.
+ */
+export function runUntilDecided<Result extends { readonly comparison?: Pick<BoundComparison, 'needsMoreRuns'> }>(
+  { runs, seed }: Sampling,
+  measure: (sampling: Sampling) => Result,
+): Result {
+  const result = measure({ runs, seed });
+  return result.comparison?.needsMoreRuns ? measure({ runs: MORE_RUNS * runs, seed: seed + SEED_OFFSET }) : result;
+}
+
+/** Tests the bound at all points of a planned or given experiment. Returns undefined if it holds. */
+export function findConfirmedExcess({
+  experiment,
+  options,
+  cases,
+  samples,
+  points,
+  statistic,
+}: Sweep): Judgment | undefined {
+  const given = experiment.kind === 'given' ? experiment.given : undefined;
+  if (!hasExplicitBound(experiment) || given?.isEstimated) return undefined;
+  const suspects = samples.flatMap((runs, i) => {
+    const { x, measured, bound } = points[i];
+    const excess = runs.find(({ exceeds }) => exceeds);
+    const isClear = !(measured <= CLEAR_FACTOR * bound);
+    if (!excess || !(isClear || exceedsBound(runs, statistic))) return [];
+    return [{ x, isClear, point: i, iteration: excess.iteration }];
+  });
+  if (suspects.length === 0) return undefined;
+  // The first excess has the shortest run, and a clear one needs the fewest samples.
+  const attempts = new Set([suspects.find(({ isClear }) => isClear) ?? suspects.at(-1)!, suspects[0]]);
+  options.report('confirming an excess', 1);
+  const at = `${experiment.spec.against ?? experiment.swept} = ${Number(suspects[0].x.toPrecision(6))}`;
+  const excess = `the measured value is above the bound at ${at}`;
+  if (given?.whyInconclusive) return inconclusive(`${excess}; ${given.whyInconclusive}`);
+  // On a given problem, each point has its own copy of the theorem.
+  const isConfirmed = [...attempts].some(({ point, iteration }) =>
+    confirmViolation(underTestOf(experiment, cases[point]), cases[point], options.seed, iteration),
+  );
+  return isConfirmed
+    ? { status: 'bound exceeded', reason: `${excess}, and a counterexample was confirmed as in boundlab check` }
+    : inconclusive(`${excess}, but no counterexample could be confirmed`);
+}
