@@ -20,7 +20,7 @@ export async function analyze([path]: string[], options: Options): Promise<numbe
   const result = analyzeData(readDataFile(path), { ...dataOptions(options), target, seed, all }, dataProgress(options));
   stdout().write(`${json ? JSON.stringify(result) : analysisText(result)}\n`);
   if (plot && format) {
-    await writeFigures(plot, format, result.name, (theme) => [analysisFigure(result, { theme })]);
+    writeFigures(plot, format, result.name, (theme) => [analysisFigure(result, { theme })]);
     stderr().write(`Wrote ${plot}.\n`);
   }
   return 0;
