@@ -164,7 +164,7 @@ function meanOf(claim: Claim, compared: readonly ComparisonRecord[]): RowSummary
       const excess = claim.is === '>=' ? right - left : left - right;
       return { x: 0, value: left, bound: right, excess, exceeds: outcome === 'violated' };
     });
-  const violated = failingSides(claim, runs).some((side) => exceedsBound(side, { kind: 'mean' }));
+  const violated = failingSides(claim, runs).some((side) => exceedsBound(side, { kind: 'mean' }, 0.025));
   return { at: compared[0].at, ...sides, band, violated };
 }
 

@@ -52,11 +52,11 @@ export const SLOPE_TOLERANCE = 0.1;
  * Runs are pooled into at most this many groups. A jackknife that deletes single runs is inconsistent for a quantile.
  */
 const GROUPS = 10;
-/** Quantiles of Student's t distribution with 1 to 9 degrees of freedom. */
-const T_975 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262];
-const T_999 = [318.31, 22.327, 10.215, 7.173, 5.893, 5.208, 4.785, 4.501, 4.297];
-/** The probability of a false alarm in the test of the bound at one point. It matches `T_999`. */
-const ALPHA = 1e-3;
+/** The upper quantiles of Student's t distribution with 1 to 9 degrees of freedom, by the level of a one-sided test. */
+const STUDENT = {
+  0.025: [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262],
+  0.001: [318.31, 22.327, 10.215, 7.173, 5.893, 5.208, 4.785, 4.501, 4.297],
+};
 
 function variance(values: readonly number[]): number {
   const center = mean(values);
@@ -86,7 +86,8 @@ export function statisticOf({ quantifier }: Claim, scope: Readonly<Record<string
 /** Returns Student's 95% interval of the mean, for display. For more than ten runs it is up to 15% too wide. */
 export function meanInterval(samples: Samples): { low: number; high: number } | undefined {
   const values = samples.map(({ value }) => value);
-  const radius = T_975[Math.min(GROUPS, values.length) - 2] * Math.sqrt(variance(values) / (values.length - 1));
+  const radius =
+    STUDENT[0.025][Math.min(GROUPS, values.length) - 2] * Math.sqrt(variance(values) / (values.length - 1));
   return Number.isFinite(radius) ? { low: mean(values) - radius, high: mean(values) + radius } : undefined;
 }
 
@@ -134,7 +135,7 @@ export function jackknife(
       ),
     );
   const exponents = Array.from({ length: groups }, (_, group) => slopeOf(without(group)));
-  return T_975[groups - 2] * Math.sqrt((groups - 1) * variance(exponents));
+  return STUDENT[0.025][groups - 2] * Math.sqrt((groups - 1) * variance(exponents));
 }
 
 /** Returns the standard error of the mean excess. It is 0 for a single run. */
@@ -145,18 +146,20 @@ export function standardError(samples: Samples): number {
 
 /**
  * Tests whether the left side exceeds the bound at one point, by more than rounding and sampling error. A mean gets
- * Student's one-sided test, and a quantile the binomial test, both at the level 0.001.
+ * Student's one-sided test, and a quantile the binomial test.
+ *
+ * @param level - The probability of a false alarm at this point. A status uses the default.
  */
-export function exceedsBound(samples: Samples, statistic: Statistic): boolean {
+export function exceedsBound(samples: Samples, statistic: Statistic, level: keyof typeof STUDENT = 0.001): boolean {
   const failures = samples.filter(({ exceeds }) => exceeds).length;
   if (failures === 0 || statistic.kind === 'every-run' || samples.length === 1) return failures > 0;
   if (statistic.kind === 'quantile')
-    return clopperPearsonUpper(samples.length - failures, samples.length, ALPHA) < 1 - statistic.failureProbability;
+    return clopperPearsonUpper(samples.length - failures, samples.length, level) < 1 - statistic.failureProbability;
   const groups = Math.min(GROUPS, samples.length);
   const means = Array.from({ length: groups }, (_, group) =>
     mean(samples.filter((_, run) => run % groups === group).map(({ excess }) => excess)),
   );
-  return mean(means) > T_999[groups - 2] * Math.sqrt(variance(means) / (groups - 1));
+  return mean(means) > STUDENT[level][groups - 2] * Math.sqrt(variance(means) / (groups - 1));
 }
 
 /** Returns the runs, and for an equality also their mirror image, since it fails below its right side too. */
