@@ -171,11 +171,11 @@ describe('run', () => {
   };
 
   it('gives all methods one noise and one measure at every iteration, and states them', () => {
-    const { rows, curves, caption } = run(three, noisy);
+    const { rows, curves, setting } = run(three, noisy);
     expect(rows.map(({ noise, measure }) => [noise, measure])).toEqual(
       new Array(93).fill(['random signs with variance 0.25', 'meanGradSquared']),
     );
-    expect(caption).toContain('variance 0.25');
+    expect(setting.join()).toContain('variance 0.25');
     expect(curves[2]).toMatchObject({ status: 'no bound', note: expect.stringContaining('instead') });
   });
 

@@ -148,7 +148,7 @@ describe('FISTA against ISTA on a lasso', () => {
   });
 
   it('says that gradient descent ignores the penalty', () => {
-    expect(run('gradientDescent', { on, steps: 5 }).caption).toMatch(/^Gradient descent ignores the penalty/);
+    expect(run('gradientDescent', { on, steps: 5 }).curves[0].note).toContain('ignores the penalty');
   });
 });
 
@@ -229,7 +229,6 @@ describe('a method without a theorem', () => {
   it('calls a run diverged', () => {
     const results = run(method('x+ = x - eta*∇f(x)').at({ eta: ['1/L', 25] }), { on, steps: 100 });
     expect(statuses(results)).toEqual(['measured', 'diverged']);
-    expect(results.caption).toMatch(/^eta = 25: diverged/);
   });
 
   it('gives g(x) in a rule the noise of the problem', () => {
@@ -245,8 +244,8 @@ describe('a method without a theorem', () => {
     for (const problem of [on, noisy]) expect(run(delayed, { on: problem, steps: 5 }).rows.at(-1)?.gradients).toBe(5);
   });
 
-  it('says in the figure that a stochastic method got exact gradients', () => {
-    expect(run('adam', { on, steps: 3 }).caption).toContain('exact gradients');
+  it('says that a stochastic method got exact gradients', () => {
+    expect(run('adam', { on, steps: 3 }).curves[0].note).toContain('the stochastic gradients are exact');
   });
 
   it('computes the optimum of a convex function', () => {
@@ -290,11 +289,11 @@ describe('a sweep over the problem', () => {
         sweep: { batch: [1, 4] },
         steps: 3,
       });
-    const { rows, caption, setting } = swept({ batch: 1 });
+    const { rows, setting } = swept({ batch: 1 });
     expect(rows.map(({ noise }) => noise)).toEqual(
       [1, 2, 3, 4].map((size) => expect.stringContaining(`batches of ${size}`)),
     );
-    expect(caption).not.toContain('mini-batches');
+    expect(setting).toContain('Noise: varies with the sweep');
     expect(setting.join()).not.toContain('not used');
     expect(() => swept({ variance: 1 })).toThrow('"batch"');
   });

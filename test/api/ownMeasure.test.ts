@@ -79,8 +79,8 @@ describe('several problems', () => {
   it('blames a false constant only on its own problem', () => {
     const declare = (L: number) => parabola(1, { assumes: ['convex', 'smooth(L)'], constants: { L }, minimizer: [0] });
     const problems = { right: declare(2), wrong: declare(0.8) };
-    const { caption } = run({ GD: 'gd/convex-last-iterate-exact' }, { on: problems, steps: 3 });
-    expect(caption).toBe('GD, wrong: assumption contradicted; d = 1');
+    const { curves } = run({ GD: 'gd/convex-last-iterate-exact' }, { on: problems, steps: 3 });
+    expect(curves.map(({ status }) => status)).toEqual(['within bound', 'assumption contradicted']);
   });
 
   it('refuses to draw different measures on one axis', () => {

@@ -22,8 +22,7 @@ export function onEachProblem(on: Problems, experiment: (problem: Problem, count
   );
   const title = [...new Set(results.map((result) => result.title))].join('; ');
   const settings = results.map(({ setting }) => setting);
-  const details = results.map((result) => result.details!.flatMap((detail) => detail.split('; ')));
-  return { ...results[0], title, setting: mergeNotes(names, settings), details: mergeNotes(names, details), curves };
+  return { ...results[0], title, setting: mergeNotes(names, settings), curves };
 }
 
 function expectOneMeasure(tables: readonly TableDraft[]): void {

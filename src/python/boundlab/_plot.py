@@ -5,14 +5,12 @@ from __future__ import annotations
 import html
 import math
 import re
-import textwrap
 from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from matplotlib.axes import Axes
 
 _DASHES = {"dash": "--", "dot": ":"}
-_CAPTION_COLUMNS = 120
 _GROUP = "boundlab-result-"
 
 
@@ -25,7 +23,7 @@ def axes(ax: Axes | None) -> Axes:
     return plt.subplots()[1]
 
 
-def draw_figure(ax: Axes | None, figure: dict[str, Any], has_title: bool, caption: str) -> Axes:
+def draw_figure(ax: Axes | None, figure: dict[str, Any], has_title: bool) -> Axes:
     """Draw the lines and bands of a figure in Plotly's JSON. Further figures on the same axes are numbered."""
     import matplotlib.pyplot as plt
 
@@ -54,10 +52,9 @@ def draw_figure(ax: Axes | None, figure: dict[str, Any], has_title: bool, captio
             ax.plot(x, y, color=color, label=prefix + _label(trace["name"]), gid=f"{_GROUP}{number}", **style)
         below = y
     if has_title:
-        heading = [layout["title"]["text"], *map(html.escape, textwrap.wrap(caption, _CAPTION_COLUMNS))]
         shown = ax.get_title("left").splitlines() if earlier else []
-        added = [prefix + text for text in _label("<br>".join(heading)).splitlines() if text not in shown]
-        ax.set_title("\n".join(shown + added), loc="left", fontsize="x-small")
+        added = [prefix + text for text in _label(layout["title"]["text"]).splitlines() if text not in shown]
+        ax.set_title("\n".join(shown + added), loc="left", fontsize="medium")
     legend(ax)
     return ax
 

@@ -320,5 +320,5 @@ class Results(Tabular):
         display(self.figure._repr_mimebundle_(), raw=True)
 
     def plot(self, ax: Axes | None = None, *, title: bool = True) -> Axes:
-        """Draw the figure with Matplotlib, and return the axes. ``title=False`` omits the title and the caption."""
-        return _plot.draw_figure(ax, self.figure, title, self.raw.get("caption") or "; ".join(self.setting))
+        """Draw the figure with Matplotlib, and return the axes. ``title=False`` omits the title."""
+        return _plot.draw_figure(ax, self.figure, title)

@@ -1,6 +1,6 @@
-/** Describes the problem and the parameters of runs, in the setting of a result and in the caption of its figure. */
+/** Describes the problem and the parameters of runs, for the setting of a result. */
 
-import { append, maxOf, minOf } from '../../../common/arrays.js';
+import { maxOf } from '../../../common/arrays.js';
 import { formatNumber } from '../../../common/layout.js';
 import { symbolText } from '../../../model/simulation/describe.js';
 import { methodSymbols } from '../planRun.js';
@@ -8,14 +8,13 @@ import { describePart, type RunnableProblem } from '../problem/parts.js';
 import type { MeasuredCurve } from '../resultTable.js';
 import { describeArbitraryValues, shortValue } from '../setting.js';
 import type { Curve } from './curve.js';
-import { IGNORES_PENALTY, NO_NOISE, type Outcome, OWN_SAMPLING, OWN_TRAINING_SET } from './runCurves.js';
+import { type Outcome, OWN_SAMPLING, OWN_TRAINING_SET } from './runCurves.js';
 import { sizesOf } from './trainingRuns.js';
 
 const ORIGINS = { scenario: 'certified', data: 'certified', function: 'declared', 'pilot run': 'estimated' };
 const CONSTANTS = ['L', 'Lmax', 'mu', 'sigma2'];
 
 const isTrained = ({ noise }: MeasuredCurve): boolean => noise === OWN_TRAINING_SET;
-const mostRuns = (curves: readonly MeasuredCurve[]): number => maxOf(curves.map(({ runs }) => runs));
 
 /**
  * Says where the constants and the optimum of a problem come from.
@@ -40,7 +39,7 @@ export function describeOrigin(on: RunnableProblem, values = on.constants): stri
 
 export function describeProblem(on: RunnableProblem, curves: readonly MeasuredCurve[], seed: number): string[] {
   const parts = on.parts;
-  const runs = mostRuns(curves);
+  const runs = maxOf(curves.map((curve) => curve.runs));
   const ignoring = curves
     .filter(({ noise }) => on.noise !== 'none' && ['none', OWN_SAMPLING].includes(noise))
     .map(({ name }) => name);
@@ -63,33 +62,17 @@ export function describeProblem(on: RunnableProblem, curves: readonly MeasuredCu
   );
 }
 
-/** Lists what the caption of a figure says about the problem and the runs. */
-export function listDetails(on: RunnableProblem, outcomes: readonly Outcome[]): string[] {
-  const curves = outcomes.map(({ measured }) => measured);
-  const [size] = describeOrigin(on);
-  const runs = mostRuns(curves);
-  const noise = on.noise !== 'none' && curves.some((curve) => curve.noise === on.noise) ? [on.noise] : [];
-  const exact = curves.some(({ note }) => note?.includes(NO_NOISE)) ? ['exact gradients'] : [];
-  const ignoring = curves.flatMap(({ name, note }) =>
-    note?.includes(IGNORES_PENALTY) ? `${name} ${IGNORES_PENALTY}` : [],
-  );
-  const parts = (['network', 'compressor'] as const).flatMap((axis) => describePart(on.parts, axis) ?? []);
-  const mean = runs > 1 ? [`mean of ${runs} runs with 95% interval`] : [];
-  return [...ignoring, size, ...describeTraining(outcomes), ...parts, ...noise, ...exact, ...mean];
-}
-
-/** States the sizes of the training sets, if the runs draw any. */
-function describeTraining(outcomes: readonly Outcome[]): string[] {
-  const sizes = outcomes.flatMap(({ plan }) => (plan.underTest.theorem.training ? sizesOf(plan) : []));
-  const counts = sizes.map(({ n, m }) => n * m);
-  const range = new Set([minOf(counts), maxOf(counts)]);
-  return counts.length > 0 ? [`each run draws ${[...range].join(' to ')} training examples`] : [];
+/** States the size of the training set, if the runs draw one. */
+function describeTraining({ plan }: Outcome): string | undefined {
+  if (!plan.underTest.theorem.training) return undefined;
+  const { n, m } = sizesOf(plan);
+  return `each run draws ${n * m} training examples`;
 }
 
 /** Lists the parameters of a curve, and marks those that the user did not give. */
 export function describeParameters(curve: Curve, outcome: Outcome, on: RunnableProblem): string[] {
-  const parts = (outcome.standalone ? ofMethod(curve, outcome) : ofTheorem(curve, outcome, on)).filter(Boolean);
-  append(parts, describeTraining([outcome]));
+  const values = outcome.standalone ? ofMethod(curve, outcome) : ofTheorem(curve, outcome, on);
+  const parts = [...values, describeTraining(outcome)].filter(Boolean);
   const arbitrary = describeArbitraryValues(outcome.plan.underTest, outcome.plan.testCase);
   return [
     ...(parts.length > 0 ? [`${curve.name}: ${parts.join('; ')}`] : []),
