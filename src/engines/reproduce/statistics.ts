@@ -1,12 +1,13 @@
 /**
- * The statistics of an experiment, which sweeps one variable x to show that a theorem's rate occurs: the measured
- * value at each x, the exponent of the fitted power law with its interval, and the test of the bound.
+ * Computes the statistics of an experiment: the mean or quantile of the runs at each point, the test of that statistic
+ * against its bound, and the exponent of a power law with its interval.
  */
 
 import { evaluate } from '../../language/ir/formula.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import { mean } from '../../model/library/computations/vectors.js';
 import { fitLine } from '../../numerics/fitLine.js';
+import type { Scalar } from '../../numerics/spaces/space.js';
 import { clopperPearsonUpper } from '../testing/statistics/limits.js';
 import type { Cost } from './cost.js';
 
@@ -28,6 +29,8 @@ export interface Sample {
   readonly iteration?: number;
   /** On a given problem: the cost of the run up to this point. */
   readonly cost?: Cost;
+  /** The constants, the parameters and the measured values, if the sample is one iteration of a run. */
+  readonly scope?: Readonly<Record<string, Scalar>>;
 }
 
 /** The independent runs at one point. */
@@ -43,15 +46,17 @@ export interface Point {
   readonly bound: number;
 }
 
+/** Exponents that differ by at most this much count as equal. */
+export const SLOPE_TOLERANCE = 0.1;
 /**
  * Runs are pooled into at most this many groups. A jackknife that deletes single runs is inconsistent for a quantile.
  */
 const GROUPS = 10;
-/** Quantiles of Student's t distribution with 1 to 9 degrees of freedom. */
-const T_975 = [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262];
-const T_999 = [318.31, 22.327, 10.215, 7.173, 5.893, 5.208, 4.785, 4.501, 4.297];
-/** The probability of a false alarm in the test of the bound at one point. It matches `T_999`. */
-const ALPHA = 1e-3;
+/** The upper quantiles of Student's t distribution with 1 to 9 degrees of freedom, by the level of a one-sided test. */
+const STUDENT = {
+  0.025: [12.706, 4.303, 3.182, 2.776, 2.571, 2.447, 2.365, 2.306, 2.262],
+  0.001: [318.31, 22.327, 10.215, 7.173, 5.893, 5.208, 4.785, 4.501, 4.297],
+};
 
 function variance(values: readonly number[]): number {
   const center = mean(values);
@@ -67,19 +72,26 @@ export function summarize(samples: Samples, statistic: Statistic): Point {
   return { x: mean(samples.map(({ x }) => x)), measured, bound: mean(samples.map(({ bound }) => bound)) };
 }
 
+/** Returns the points before the first whose measured value is not finite. */
+export function finitePrefix(points: readonly Point[]): readonly Point[] {
+  const end = points.findIndex(({ measured }) => !Number.isFinite(measured));
+  return end < 0 ? points : points.slice(0, end);
+}
+
 export function statisticOf({ quantifier }: Claim, scope: Readonly<Record<string, number>>): Statistic {
   if (quantifier.kind !== 'with-probability') return { kind: quantifier.kind === 'every-run' ? 'every-run' : 'mean' };
   return { kind: 'quantile', failureProbability: evaluate(quantifier.delta, scope) };
 }
 
-/** Student's 95% interval of the mean, for display. For more than ten runs it is up to 15% too wide. */
+/** Returns Student's 95% interval of the mean, for display. For more than ten runs it is up to 15% too wide. */
 export function meanInterval(samples: Samples): { low: number; high: number } | undefined {
   const values = samples.map(({ value }) => value);
-  const radius = T_975[Math.min(GROUPS, values.length) - 2] * Math.sqrt(variance(values) / (values.length - 1));
+  const radius =
+    STUDENT[0.025][Math.min(GROUPS, values.length) - 2] * Math.sqrt(variance(values) / (values.length - 1));
   return Number.isFinite(radius) ? { low: mean(values) - radius, high: mean(values) + radius } : undefined;
 }
 
-/** The least-squares slope on log-log axes. It is NaN unless all values are positive and finite. */
+/** Fits the least-squares slope on log-log axes. It is NaN unless all values are positive and finite. */
 export const exponentOf = (points: readonly Point[], side: 'measured' | 'bound' = 'measured'): number =>
   fitLine(
     points.map(({ x }) => Math.log(x)),
@@ -108,7 +120,7 @@ export function isPowerLaw(points: readonly Point[]): boolean {
   return points.length > 2 && fitLine(logX, logY).determination >= Math.max(POWER_LAW_DETERMINATION, ofGeometric);
 }
 
-/** The half-width of the exponent's 95% interval, by a grouped jackknife over independent runs. */
+/** Estimates the half-width of a slope's 95% interval, by a grouped jackknife over independent runs. */
 export function jackknife(
   points: readonly Samples[],
   statistic: Statistic,
@@ -123,26 +135,40 @@ export function jackknife(
       ),
     );
   const exponents = Array.from({ length: groups }, (_, group) => slopeOf(without(group)));
-  return T_975[groups - 2] * Math.sqrt((groups - 1) * variance(exponents));
+  return STUDENT[0.025][groups - 2] * Math.sqrt((groups - 1) * variance(exponents));
 }
 
-/** The standard error of the mean excess. It is 0 for a single run. */
+/** Returns the standard error of the mean excess. It is 0 for a single run. */
 export function standardError(samples: Samples): number {
   const excesses = samples.map(({ excess }) => excess);
   return samples.length > 1 ? Math.sqrt(variance(excesses) / (samples.length - 1)) : 0;
 }
 
-/** Whether the left side exceeds the bound at one point, by more than rounding and sampling error. */
-export function exceedsBound(samples: Samples, statistic: Statistic): boolean {
+/**
+ * Tests whether the left side exceeds the bound at one point, by more than rounding and sampling error. A mean gets
+ * Student's one-sided test, and a quantile the binomial test.
+ *
+ * @param level - The probability of a false alarm at this point. A status uses the default.
+ */
+export function exceedsBound(samples: Samples, statistic: Statistic, level: keyof typeof STUDENT = 0.001): boolean {
   const failures = samples.filter(({ exceeds }) => exceeds).length;
   if (failures === 0 || statistic.kind === 'every-run' || samples.length === 1) return failures > 0;
   if (statistic.kind === 'quantile')
-    return clopperPearsonUpper(samples.length - failures, samples.length, ALPHA) < 1 - statistic.failureProbability;
+    return clopperPearsonUpper(samples.length - failures, samples.length, level) < 1 - statistic.failureProbability;
   const groups = Math.min(GROUPS, samples.length);
   const means = Array.from({ length: groups }, (_, group) =>
     mean(samples.filter((_, run) => run % groups === group).map(({ excess }) => excess)),
   );
-  return mean(means) > T_999[groups - 2] * Math.sqrt(variance(means) / (groups - 1));
+  return mean(means) > STUDENT[level][groups - 2] * Math.sqrt(variance(means) / (groups - 1));
+}
+
+/** Returns the runs, and for an equality also their mirror image, since it fails below its right side too. */
+export function failingSides({ is }: Pick<Claim, 'is'>, runs: Samples): Samples[] {
+  if (is !== '=') return [runs];
+  return [
+    runs,
+    runs.map((sample) => ({ ...sample, value: -sample.value, bound: -sample.bound, excess: -sample.excess })),
+  ];
 }
 
 /** A run has diverged if its measure has grown by this factor. */
