@@ -80,7 +80,8 @@ export function recordCurve(run: Run, at: readonly number[], until?: (point: Poi
     const errors = roundingErrors[i];
     const rounding = (): number => sides.rounding(values, errors);
     const comparison =
-      applies && sides.compare(floatField.of(measured), floatField.of(bound), values, sides.sumOfErrors(errors), rounding);
+      applies &&
+      sides.compare(floatField.of(measured), floatField.of(bound), values, sides.sumOfErrors(errors), rounding);
     return {
       x,
       value: measured,
