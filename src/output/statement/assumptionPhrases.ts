@@ -48,7 +48,7 @@ export const PHRASES: Readonly<Record<string, AssumptionPhrase>> = {
   ],
   'self-concordant': ['f', 'be', 'self-concordant with $#1$'],
   'twice-differentiable': ['f', 'be', 'twice differentiable'],
-  'hessian-lipschitz': ['f', 'have', 'a $#1$-Lipschitz Hessian'],
+  'hessian-lipschitz': ['f', 'have', 'a Lipschitz Hessian with constant $#1$'],
   'scale-invariant': ['f', 'be', 'invariant to the scale of $x$'],
   'finite-sum': ['f', 'be', 'the mean of $#1$ functions $f_i$'],
   pl: ['f', 'satisfy', 'the PL inequality with $#1$'],

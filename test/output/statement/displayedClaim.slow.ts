@@ -66,6 +66,7 @@ describe('sentenceOf', () => {
       'Let $f$ be [convex] and [$L$-smooth], and have [a minimizer $x^\\star$]. ' +
         'Then $x_{k+1} = x_k - \\eta \\nabla f(x_k)$ with [$\\eta = \\frac{h}{L}$] and [$h \\in (0,\\, 1]$] satisfies',
     );
+    expect(textOf('second-order/newton-local-quadratic')).toContain('a Lipschitz Hessian with constant $M$');
     expect(textOf('generalization/finite-class-hoeffding')).toBe(
       'Given [a class fixed before the data] and [losses in [0, 1]],',
     );
