@@ -1,6 +1,6 @@
 /** Solvers and bound functions as programmers write them. Each kind got a wrong result in version 1.0. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { check, explainVerdict, Problem, reproduce, run, type Solver, theorem } from '../../src/index.js';
+import { check, explainVerdict, loadTheorem, Problem, reproduce, run, type Solver, theorem } from '../../src/index.js';
 import '../../src/vitest.js';
 import { beforeStep, CONVEX, descent, minus, nesterov, stopping } from '../support/solvers.js';
 
@@ -195,4 +195,18 @@ it("passes a correct Armijo solver by Armijo's theorem", () => {
     }
   };
   expect(armijo).toMeetBound('gd/armijo-backtracking', quick);
+});
+
+it('confirms an excess that is clear only some iterations after its first crossing', () => {
+  function* tooMuchMomentum(gradient: (x: number[]) => number[], x: number[], steps: number, { L }: Symbols) {
+    for (let k = 0, y = x; k < steps; k++) {
+      const next = gradient(y).map((g, j) => y[j] - g / L);
+      y = next.map((entry, j) => entry + 0.99 * (entry - x[j]));
+      x = next;
+      yield x;
+    }
+  }
+  const on = Problem.fromScenario('large/spectral-quadratic', { spread: 100 });
+  const changed = loadTheorem('momentum/nesterov-strongly-convex').withMethod(tooMuchMomentum);
+  expect(run(changed, { on, steps: 200 }).curves[0].status).toBe('bound exceeded');
 });

@@ -7,6 +7,7 @@
  */
 
 import { maxOf } from '../../common/arrays.js';
+import type { TestCase, TheoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { CURVE_RESOLUTION } from '../../model/simulation/tolerances.js';
 import { confirmViolation } from './confirmation.js';
 import { type Experiment, hasExplicitBound, underTestOf } from './experiment.js';
@@ -137,22 +138,45 @@ export function findConfirmedExcess({
   const suspects = samples.flatMap((runs, i) => {
     const { x, measured, bound } = points[i];
     const excess = runs.find(({ exceeds }) => exceeds);
-    const isClear = !(measured <= CLEAR_FACTOR * bound);
-    if (!excess || !(isClear || exceedsBound(runs, statistic))) return [];
-    return [{ x, isClear, point: i, iteration: excess.iteration }];
+    if (!excess || (measured <= CLEAR_FACTOR * bound && !exceedsBound(runs, statistic))) return [];
+    // On a given problem, each point has its own copy of the theorem.
+    const underTest = underTestOf(experiment, cases[i]);
+    return [{ x, measured, bound, underTest, testCase: cases[i], iteration: excess.iteration }];
   });
   if (suspects.length === 0) return undefined;
-  // The first excess has the shortest run, and a clear one needs the fewest samples.
-  const attempts = new Set([suspects.find(({ isClear }) => isClear) ?? suspects.at(-1)!, suspects[0]]);
   options.report('confirming an excess', 1);
-  const at = `${experiment.spec.against ?? experiment.swept} = ${Number(suspects[0].x.toPrecision(6))}`;
-  const excess = `the measured value is above the bound at ${at}`;
-  if (given?.whyInconclusive) return inconclusive(`${excess}; ${given.whyInconclusive}`);
-  // On a given problem, each point has its own copy of the theorem.
-  const isConfirmed = [...attempts].some(({ point, iteration }) =>
-    confirmViolation(underTestOf(experiment, cases[point]), cases[point], options.seed, iteration),
+  return confirmSuspects(suspects, experiment.spec.against ?? experiment.swept, options.seed, given?.whyInconclusive);
+}
+
+/** A point above the bound, with the run that shows it. */
+interface Suspect extends Point {
+  readonly underTest: TheoremUnderTest;
+  readonly testCase: TestCase;
+  readonly iteration?: number;
+}
+
+/**
+ * Tries to turn an excess into a counterexample: at the first clear one, which needs the fewest samples, and at the
+ * first of all, which has the shortest run.
+ *
+ * @param whyInconclusive - Set if an excess on this problem says nothing against the theorem.
+ */
+export function confirmSuspects(
+  suspects: readonly Suspect[],
+  variable: string,
+  seed: number,
+  whyInconclusive?: string,
+) {
+  const excess = `the measured value is above the bound at ${variable} = ${Number(suspects[0].x.toPrecision(6))}`;
+  if (whyInconclusive) return { status: 'inconclusive', reason: `${excess}; ${whyInconclusive}` } as const;
+  const clear = suspects.find(({ measured, bound }) => !(measured <= CLEAR_FACTOR * bound)) ?? suspects.at(-1)!;
+  const isConfirmed = [...new Set([clear, suspects[0]])].some(({ underTest, testCase, iteration }) =>
+    confirmViolation(underTest, testCase, seed, iteration),
   );
-  return isConfirmed
-    ? { status: 'bound exceeded', reason: `${excess}, and a counterexample was confirmed as in boundlab check` }
-    : inconclusive(`${excess}, but no counterexample could be confirmed`);
+  if (isConfirmed)
+    return { status: 'bound exceeded', reason: `${excess}, and a counterexample was confirmed` } as const;
+  return {
+    status: 'inconclusive',
+    reason: `${excess}, but no counterexample was confirmed; test the theorem with check`,
+  } as const;
 }
