@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { figuresBench } from './commands/python.js';
 import { timedProcess } from './shared/processorTime.js';
 import { table } from './shared/table.js';
 import { simulationBench } from './simulation/index.js';
@@ -66,6 +67,13 @@ ${pepit.totals}
 The three programs run the same method on the same problems in dimension d. A ratio below 1 means that boundlab is faster, and a dash that the other program is not installed.
 
 ${await simulationBench()}
+
+## \`run\` on data against NumPy
+
+\`run\` is for figures with certified bounds, and not for speed: on data it takes about 2 to 4 times as long as plain NumPy. It also certifies the constants and the optimum, which the NumPy program only computes.
+\`npm run bench -- figures\` repeats this table alone.
+
+${figuresBench()}
 
 ## Time to a verdict, a formula and a proof
 

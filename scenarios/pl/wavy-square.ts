@@ -8,7 +8,7 @@ import { wavySquare as link } from 'boundlab/internal';
  */
 export const WAVY_MU = 0.175;
 
-/** The same function is quasar-convex with this constant: the least value of t f'(t)/f(t) is 0.496. */
+/** A constant of quasar-convexity of the same function: the least value of t f'(t)/f(t) is 0.496. */
 export const WAVY_GAMMA = 0.45;
 
 /**

@@ -17,9 +17,9 @@ export interface RandomProblems {
   readonly failure?: { readonly testCase: TestCase; readonly result: ClaimResult };
 }
 
-/** A problem that needs more work is discarded, unless it shows an excess. */
+/** The limit on the work of one problem, which is otherwise discarded unless it shows an excess. */
 const WORK_PER_PROBLEM = 0.3 * WORK_PER_SECOND;
-/** A condition on the data of a theorem may hold in fewer than one of 100 draws, which is fast-check's default. */
+/** The limit on discarded draws. fast-check's default of 100 is too low for a condition on the data of a theorem. */
 const MAX_DISCARDED_PER_PROBLEM = 1000;
 
 /** Draws problems for a claim that should hold, until `count` are decided, one fails, or too many are discarded. */

@@ -1,9 +1,10 @@
 /**
- * Decides whether a curve exceeds its bound. Each point gets the test `exceedsBound`. A few runs with a heavy tail can
- * fail that test by chance, so an excess must be confirmed:
+ * Decides whether a curve exceeds its bound. Each point gets the test `exceedsBound` of `statistics.ts`: a bound on
+ * every run fails at any excess beyond rounding, and a bound on the mean at a significant one. What follows depends on
+ * the judge:
  *
- *     declared experiment    by four times as many runs with a new seed      compareWithBound, runUntilDecided
- *     planned or given       as in `check`, on a smaller test case           findConfirmedExcess
+ *     judgeDeclared                compareWithBound       A deterministic run decides. Random runs are repeated once.
+ *     judgePlanned, judgeGiven     findConfirmedExcess    The excess must give a counterexample, as in `check`.
  */
 
 import { maxOf } from '../../common/arrays.js';
@@ -26,20 +27,18 @@ import type { Sweep, SweepOptions } from './sweep.js';
 
 type Sampling = Pick<SweepOptions, 'runs' | 'seed'>;
 
-/** A value at this multiple of the bound is clearly above it, even if a few runs do not make that significant. */
+/** The multiple of the bound that counts as clearly above it, even if a few runs do not make that significant. */
 export const CLEAR_FACTOR = 1.5;
-/** A mean may be this many standard errors above its bound. */
+/** The standard errors by which a mean that passes may be above its bound. */
 const STANDARD_ERRORS = 3;
-/**
- * A statistic that fails is measured once more, with this many times the runs and a seed that is larger by this much.
- */
+/** The factor on the runs, and the change of the seed, with which a failed statistic is measured again. */
 const MORE_RUNS = 4;
 const SEED_OFFSET = 2 ** 30;
 
 /** The comparison of a method with its bound at all points of a sweep. */
 export interface BoundComparison {
   readonly points: readonly Point[];
-  /** Smaller differences may be rounding errors. */
+  /** The smallest excess that counts, 1e-12 of the largest value. Below it, the error of the optimum dominates. */
   readonly resolution: number;
   /** Set unless the bound holds at every point. */
   readonly failure?: Judgment;

@@ -124,12 +124,13 @@ export const NO_BOUND: Claim = {
   nonNegative: false,
 };
 
-/** A slope needs four points. */
+/** The fewest points to which a slope is fitted. */
 export const FEWEST_POINTS = 4;
 
 /** The number of runs at each point, unless an experiment declares another. */
 export const DEFAULT_RUNS = 4;
 
+/** Whether the experiment is one of the survey, whose problem the tests of the repository have checked. */
 export const isAudited = (experiment: Experiment): boolean => experiment.kind === 'declared' && experiment.isAudited;
 
 export const isScaling = (experiment: Experiment): boolean => experiment.kind === 'declared' && experiment.isScaling;

@@ -1,18 +1,18 @@
 /**
- * Measures and judges a rate. Each kind of experiment has a function here, and all take the same three steps:
+ * Measures and judges a rate, in three steps:
  *
- *     1. record the curve and its bound             runSweep, in sweep.ts
+ *     1. record the curve and its bound             sweep.ts
  *     2. test the curve against the bound           excess.ts
  *     3. fit both slopes, and compare them          slopes.ts
  *
- * The kinds differ in what a failure proves. Let a curve fall like k^-0.8 under a bound that falls like 1/k:
+ * What a failure proves depends on who has chosen the problem. Let a curve fall like k^-0.8 under the bound 1/k:
  *
- *     kind        status          because
- *     declared    slower          the survey has chosen a problem on which a correct method attains the rate
- *     planned     inconclusive    the curve may still be approaching its bound, so a longer sweep is tried first
- *     given       measured        the user's problem need not attain the rate at all
+ *     function         problem chosen by     status          because
+ *     judgeDeclared    the survey            slower          a correct method is known to attain the rate there
+ *     judgePlanned     a plan, or an author  inconclusive    the curve may still be approaching its bound
+ *     judgeGiven       the caller            measured        that problem need not attain the rate at all
  *
- * Any of them is `bound exceeded` if the curve is significantly above the bound, and that is confirmed.
+ * An ablation or a lower bound is always judged by `judgeDeclared`, since its sweep must run as it is written.
  */
 
 import { WORK_PER_SECOND } from '../../common/work.js';
@@ -70,7 +70,6 @@ const PLANNED_WORK = 15 * WORK_PER_SECOND;
  * @throws {@link NoExperiment} with the reason if the curve cannot be measured.
  */
 export function judgeRate(experiment: Experiment, options: RateOptions): JudgedRate {
-  // An ablation and a counterexample make a statement about one fixed sweep, wherever it runs.
   if (isAudited(experiment) || experiment.ablation || isLowerBound(experiment.claim))
     return judgeDeclared(experiment, options);
   // Nobody has audited the experiment in a user's theorem, so it proves no more than a planned one.
@@ -93,10 +92,10 @@ function judgeDeclared(experiment: Experiment, options: RateOptions): JudgedRate
 /** Judges one attempt of {@link judgeDeclared}, and says whether it needs more runs. */
 function judgeSweep(sweep: Sweep): JudgedRate {
   const { experiment, samples, statistic } = sweep;
-  const fit = fitSweep(sweep);
   // The method of an ablation's figure may converge to the rounding error of its initial value.
   const initial = experiment.ablation && experiment.swept === 'k' ? initialValue(sweep) : undefined;
   const comparison = compareWithBound(experiment, samples, statistic, initial);
+  const fit = fitSweep(sweep);
   const hasSlope = !isLowerBound(experiment.claim) && experiment.law !== 'logarithm';
   if (comparison.failure || !hasSlope)
     return { sweep, fit, comparison, judgment: comparison.failure ?? { status: 'measured' } };

@@ -3,8 +3,10 @@
  *
  *     bound               slope                                      fitted to
  *     C/k^p, C*kappa^p    the exponent, on log-log axes              the last two thirds of the points
- *     C*q^k               log q, on a logarithmic vertical axis      the linear phase, see linearPhase.ts
+ *     C*q^k               log q, on a logarithmic vertical axis      the later half of the points above the rounding
+ *                                                                    error, or above a noise floor (linearPhase.ts)
  *
+ * By default, a sweep over k has 13 log-spaced points in the first case, and 64 evenly spaced ones in the second.
  * Under the bound 1/k, the measured exponents -1.2, -1.05 and -0.8 are `faster`, the `same rate` and `slower`, since
  * exponents within 0.1 count as equal. Two values of log q count as equal within 10%.
  */
@@ -38,9 +40,9 @@ export interface Fit {
   readonly isSolved?: boolean;
 }
 
-/** The ends of a range that is measured, such as a distance, are subject to rounding. */
+/** The allowance for rounding in the length of a range that is measured, such as that of a distance. */
 const DECADES_SLACK = 1e-6;
-/** A run shows the flattest direction of a problem once the logarithm of that direction has fallen by this much. */
+/** The decrease of log(error) along the flattest direction of a problem, after which a run shows its final rate. */
 export const REVEALING_LOG_DECREASE = 2;
 
 type Side = 'measured' | 'bound';
@@ -105,7 +107,7 @@ export function fitSweep({ experiment, samples, points, statistic, ending }: Swe
     boundSlope,
     interval,
     slopeChangeInterval,
-    isSolved: ending !== undefined,
+    isSolved: ending === 'accuracy' || ending === 'solver stopped',
   };
 }
 
@@ -124,7 +126,7 @@ export function compareAuditedSlopes(axes: Axes, fit: Fit): Judgment {
   if (noSlope) return inconclusive(noSlope);
   const deficit = slopeDeficit(points, fitted, boundSlope);
   const tolerance = toleranceOf(axes, boundSlope);
-  // In a scaling cell, a steeper slope is wrong too.
+  // In a scaling cell, a steeper slope does not pass either. It is inconclusive.
   const deviation = axes.isScaling ? Math.abs(deficit) : deficit;
   if (deviation <= tolerance) return { status: deficit < -tolerance ? 'faster' : 'same rate' };
   const isLinear = showsLinearRate(axes);

@@ -5,7 +5,7 @@ import { formulaText } from '../../language/print/formula.js';
 import { iterationText } from '../../language/print/notation.js';
 import { averagedIn, type Claim, isQualitativeLimit, leadOf } from '../../model/definitions/claim.js';
 import { firstAsymptoticIndex, type Theorem } from '../../model/definitions/theorem.js';
-import { hasDiverged } from '../../model/simulation/compare.js';
+import { hasSolverDiverged } from '../../model/simulation/compare.js';
 import {
   type ComparisonMode,
   type ComparisonRecord,
@@ -152,7 +152,7 @@ function compareAgain(
     comparisonRecords(runner, claim, entry, { run, mode, precision, only: [found] }),
   );
   const precise = exactly instanceof UnsupportedError ? [] : exactly;
-  const divergence = hasDiverged(runner.underTest, found.comparison.left) && { measured: 'NaN' };
+  const divergence = hasSolverDiverged(runner.underTest, found.comparison.left) && { measured: 'NaN' };
   const inFloat64 = { ...sidesOf('float64', found, mode), ...divergence };
   const sides = [inFloat64, ...precise.map((record) => sidesOf('60 digits', record, mode))];
   const reason =
