@@ -76,7 +76,9 @@ function claimMarkdown(stated: Stated, claim: Claim, showsRule: (rule: string) =
   const order = theorem.asymptoticClaims.find((other) => other.claim === claim);
   const typesetter = new Typesetter(theorem);
   const symbols = explainSymbols(explained, theorem, claim, displayed).flatMap(({ symbol, description, meaning }) => {
-    const latex = [typesetter.symbol(symbol), meaning?.trim()].filter(Boolean).join(' ');
+    const name = typesetter.symbol(symbol);
+    // The equations of a sequence have their own left sides, as in h_1 = ...
+    const latex = meaning?.startsWith(`${name}_`) ? meaning : [name, meaning?.trim()].filter(Boolean).join(' ');
     return description || meaning ? { latex, description } : [];
   });
   const introduced = [...sentence.map(({ text }) => text), ...symbols.map(({ latex }) => `$${latex}$`)];

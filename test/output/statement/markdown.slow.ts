@@ -38,3 +38,9 @@ it('states an asymptotic claim with its assumptions and its method', () => {
   });
   expect(statementMarkdown({ theorem: stated, library })).toMatch(/be convex.*x_\{k\+1\} = .*gap = O\(1\/k\)/s);
 });
+
+it('does not repeat the name of a sequence before its equations', () => {
+  const markdown = statementMarkdown({ theorem: library.theorems['networks/init-he-forward-variance'], library });
+  expect(markdown).toContain('; $h_1 = ');
+  expect(markdown).toContain('; $W_{\\ell} \\sim ');
+});
