@@ -48,13 +48,7 @@ export const boundedSampling = noise({
  */
 export const boundedVarianceSampling = noise({
   title: 'Uniform sampling of one component with bounded variance',
-  satisfies: [
-    'unbiased',
-    'uniform-sampling',
-    'bounded-variance(sigma2)',
-    'bounded-second-moment(G)',
-    'second-moment-growth(0, 1, sigma2)',
-  ],
+  satisfies: ['unbiased', 'uniform-sampling', 'bounded-variance(sigma2)', 'bounded-second-moment(G)'],
   needs: ['finite-sum', 'dissimilarity'],
   instance: record({}),
   build: (_instance, problem) => ({
@@ -70,7 +64,7 @@ export const boundedVarianceSampling = noise({
  */
 export const additiveSampling = noise({
   title: 'Uniform sampling of one of several quadratics with a common Hessian',
-  satisfies: ['unbiased', 'uniform-sampling', 'additive-noise(sigma2)'],
+  satisfies: ['unbiased', 'uniform-sampling', 'additive-noise(sigma2)', 'second-moment-growth(0, 1, sigma2)'],
   needs: ['finite-sum', 'dissimilarity', 'quadratic@each', 'minimizer'],
   instance: record({}),
 

@@ -32,7 +32,7 @@ export function findCell(name: string): GridCell {
   const advice = rows.includes(row)
     ? `Choose from ${listRates([row]).map(nameCell).join(', ')}.`
     : `The rows are ${rows.join(', ')}.`;
-  throw new DefinitionError({ where: name, problem: 'the survey has no cell with this name and a rate', advice });
+  throw new DefinitionError({ where: name, problem: "the survey's table has no measured rate with this name", advice });
 }
 
 /** Resolves a theorem, or the theorem of a cell. */

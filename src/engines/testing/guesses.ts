@@ -29,10 +29,13 @@ export function withoutGuesses(theorem: Theorem, library: Library, check: (readi
       );
     const unmet = unconfirmedAssumption(theorem, library, verdict, index);
     if (unmet) return `the claim fails on a test case, but ${unmet}`;
-    const isSpared = (other?: Verdict): boolean =>
-      other !== undefined && other.scenarios.length > 0 && other.claims[index]?.verdict !== 'violated';
+    // A reading that no test case reaches may still be the one that is meant.
+    const isSpared = ({ isAlwaysPossible }: OtherReading, other?: Verdict) =>
+      other ? other.claims[index]?.verdict !== 'violated' : isAlwaysPossible;
     // A short search can miss the violation under one reading, so the first that spares the claim may not be the cause.
-    const sparing = others.filter(({ result }) => isSpared(result.verdict)).map(({ reading }) => reading);
+    const sparing = others
+      .filter(({ reading, result }) => isSpared(reading, result.verdict))
+      .map(({ reading }) => reading);
     const questions = sparing.map(({ difference, advice }) => `${difference}. Say which is meant: ${advice}`);
     return questions.length > 0 ? `the claim is violated ${questions.join('. It is also violated ')}` : undefined;
   };

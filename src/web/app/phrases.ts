@@ -13,12 +13,15 @@ const CLOSE = 0.95;
 /** Describes the tightness of a bound by the largest observed ratio measured/bound, and by its iteration. */
 export function tightText(ratio: number | null, k?: number): string {
   if (ratio === null) return '–';
-  const where = k === undefined ? '' : ` at k\u00a0=\u00a0${groupedText(k)}`;
+  const where = iterationText(k);
   if (ratio >= ATTAINED) return `attained${where}`;
   if (ratio > LOOSE) return `within ${Math.ceil((1 / ratio - 1) * 100)} %${where}`;
   if (ratio <= 1e-3) return 'very loose';
   return `within a factor ${numberText(1 / ratio, 2)}${where}`;
 }
+
+/** Returns ' at k = 3', or nothing for a claim without iterations. */
+export const iterationText = (k?: number): string => (k === undefined ? '' : ` at k\u00a0=\u00a0${groupedText(k)}`);
 
 /** Tests whether a claim is an equality or an equivalence. */
 export const isEquality = ({ is }: { readonly is: string }): boolean => is === '=' || is === '<=>';

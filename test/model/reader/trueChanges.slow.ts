@@ -108,6 +108,12 @@ it.each([
   expect(claimOf(text.claim.replace(/<= (.*)/, '<= ($1)/8')).verdict).toBe('violated');
 });
 
+it('is not violated by a definition whose reading as a restriction no test case reaches', () => {
+  const [, text] = THEOREMS['own function'];
+  const [claim] = check(theoremFromJson({ ...text, where: [...text.where, 'Delta = 3*d'] }), { quick: true }).claims;
+  expect(claim).toMatchObject({ verdict: 'inconclusive', reason: expect.stringContaining('f(x_0) - f* = Delta') });
+});
+
 describe.each(Object.entries(THEOREMS))('a true theorem: %s', (_, [names, text]: [string, Text]) => {
   const symbols = names.split(' ');
   const original = theoremFromJson(text);
