@@ -70,7 +70,7 @@ ${await simulationBench()}
 
 ## \`run\` on data against NumPy
 
-\`run\` is for figures with certified bounds, and not for speed: on data it takes about 2 to 4 times as long as plain NumPy. It also certifies the constants and the optimum, which the NumPy program only computes.
+\`run\` is for figures with certified bounds, and not for speed. On data it takes 2 to 4 times as long as plain NumPy, or less where NumPy loops over single rows. It also certifies the constants and the optimum, which the NumPy program only computes.
 \`npm run bench -- figures\` repeats this table alone.
 
 ${figuresBench()}
