@@ -285,8 +285,8 @@ const OF_SHARED_CODE: readonly Bug[] = [
     row: 'gd',
     fault: 'skips a comparison if either side is below the rounding error',
     file: 'src/model/simulation/compare.ts',
-    correct: 'isBelowRounding(A, upper, floor) && isBelowRounding(A, lower, floor)',
-    wrong: 'isBelowRounding(A, upper, floor) || isBelowRounding(A, lower, floor)',
+    correct: 'isBelowRounding(A, upper, roundingError) && isBelowRounding(A, lower, roundingError)',
+    wrong: 'isBelowRounding(A, upper, roundingError) || isBelowRounding(A, lower, roundingError)',
   },
   {
     row: 'sgd',

@@ -24,8 +24,7 @@ export const listedPages = (): string[] =>
   [...read('docs/index.md').matchAll(/^- \[.*?\]\((.*?)\)/gm)].map(([, path]) => path);
 
 /** Tests whether `npm run update -- reference` wrote this text. */
-export const isGenerated = (page: string): boolean =>
-  page.includes('`npm run update -- reference` generates this page');
+export const isGenerated = (page: string): boolean => /`npm run update( -- reference)?` generates this page/.test(page);
 
 /** Examples that no page shows, but that are tested in the same way. */
 export const MORE_EXAMPLES = 'test/docs/moreExamples.md';

@@ -27,9 +27,10 @@ describe('show', () => {
   it('passes the figure to Plotly, with an image as the fallback', () => {
     const shown = listening();
     show(figure, { width: 300 });
+    const layout = expect.objectContaining({ width: 300, height: 200, colorway: expect.arrayContaining(['#0072b2']) });
     expect(shown).toEqual([
-      ['image/svg+xml', expect.stringMatching(/^<svg /)],
-      ['application/vnd.plotly.v1+json', { data: figure.data, layout: { width: 300, height: 200 } }],
+      ['image/svg+xml', expect.stringMatching(/^<svg .*#0072b2/s)],
+      ['application/vnd.plotly.v1+json', { data: figure.data, layout }],
     ]);
   });
 

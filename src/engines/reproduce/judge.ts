@@ -61,8 +61,11 @@ export interface JudgedRate {
   readonly comparison?: BoundComparison;
 }
 
-/** The work of one planned sweep with the default number of runs. */
-const PLANNED_WORK = 15 * WORK_PER_SECOND;
+/**
+ * The work of one planned sweep with the default number of runs. Each gradient of a user's solver is counted as if the
+ * solver were slow, so it gets more for the same number of iterations.
+ */
+const PLANNED_WORK = { ofMethod: 15 * WORK_PER_SECOND, ofSolver: 150 * WORK_PER_SECOND };
 
 /**
  * Runs an experiment, and decides whether its curve stays below the bound and falls as fast.
@@ -119,8 +122,9 @@ function unlessGapTooSmall({ experiment, samples }: Sweep, judgment: Judgment): 
 /** Runs the sweep, improves it if its slope is in doubt, and reports only what is beyond doubt. */
 function judgePlanned(experiment: PlannedExperiment | DeclaredExperiment, options: RateOptions): JudgedRate {
   const runs = runsOf(experiment, options);
+  const usual = experiment.underTest.theorem.method?.external ? PLANNED_WORK.ofSolver : PLANNED_WORK.ofMethod;
   // Runs that the caller asks for raise the limit.
-  const workLimit = experiment.kind === 'planned' ? PLANNED_WORK * Math.max(1, runs / DEFAULT_RUNS) : undefined;
+  const workLimit = experiment.kind === 'planned' ? usual * Math.max(1, runs / DEFAULT_RUNS) : undefined;
   const first = runSweep(experiment, { workLimit, ...options, runs });
   if (first.ending === 'work limit')
     throw new NoExperiment('the sweep exceeds the limit on work; choose a shorter one with the option "sweep"');
