@@ -94,7 +94,7 @@ describe('theoremEntries', () => {
     const { state, refutation } = entryOf('momentum/heavy-ball-counterexample');
     expect(state).toBe('refuted');
     expect(refutation!.ratio).toBeGreaterThan(1);
-    expect(refutation!.command).toMatch(/^boundlab run momentum\/heavy-ball-counterexample /);
+    expect(refutation!.command).toMatch(/^boundlab replay momentum\/heavy-ball-counterexample /);
     // The page opens on the true claim.
     const opening = openingOf('momentum/heavy-ball-counterexample');
     expect(opening).toMatchObject({ claim: 0, reading: { worst: expect.anything() } });
