@@ -55,7 +55,7 @@ describe.runIf(IS_POSIX)('the recipes', { timeout: 900_000 }, () => {
     for (const name of [id, 'gd/double-step']) expect(copy.read(recording)).toContain(name);
     for (const [headline] of GUIDE.matchAll(/(?<=headline: ').*(?=')/g))
       expect(copy.read('scenarios/survey/results/experiments.json')).toContain(headline);
-    expect(copy.read('README.md')).toContain('Double step');
+    expect(copy.read('README.md')).toMatch(/Double\s+step/);
     for (const name of ['twoScales', 'restricted-secant', 'doubleStep'])
       expect(copy.read('docs/reference/builtins.md')).toContain(name);
   });
