@@ -79,11 +79,12 @@ export class SolverOracles {
 
   /** Returns the largest entry of the gradient. With a penalty, it is that of x - prox(x - gradient). */
   stationarity(x: readonly number[]): number {
-    const { freeOracle, setup } = this.concrete;
+    const { freeOracle } = this.concrete;
     freeOracle.gradient(this.put(x), this.out);
     const gradient = this.result();
     const moved = gradient.map((entry, j) => x[j] - entry);
-    const residual = setup.problem!.proximal ? this.proxOf(freeOracle, moved, 1).map((u, j) => x[j] - u) : gradient;
+    // Where the proximal map does nothing, x - (x - gradient) would only add a rounding error of the size of x.
+    const residual = this.proxOf(freeOracle, moved, 1).map((u, j) => (u === moved[j] ? gradient[j] : x[j] - u));
     return residual.reduce((largest, entry) => Math.max(largest, Math.abs(entry)), 0);
   }
 
