@@ -44,6 +44,8 @@ const PARTS: readonly Parts[] = [
   { workers: 5, network: 'star' },
 ];
 const STEPS = 24;
+/** Two runs on neighboring training sets are equal until they draw the replaced example. */
+const UNTIL_REPLACED_EXAMPLE = [20, 500] as const;
 
 /** The runs use these parameters, but do not depend on them near the values of the cell. */
 const INERT: Readonly<Record<string, string>> = {
@@ -138,7 +140,7 @@ describe.each(['its own problem', 'data'])('on %s', (place) => {
     const on = place === 'data' ? problemWith({}) : undefined;
     const [size] = Object.keys(cell.rate!.sweep);
     const sweep: ExperimentOptions['sweep'] = training
-      ? { [size]: [2, 9] }
+      ? { [size]: size === 'k' ? UNTIL_REPLACED_EXAMPLE : [2, 9] }
       : cell.setting === 'scaling' || cell.rate!.stepsTo
         ? { k: [1, STEPS] }
         : undefined;
@@ -148,6 +150,8 @@ describe.each(['its own problem', 'data'])('on %s', (place) => {
     const horizon: Values = isFixed || sweep?.k || name === 'newton:strongly-convex' ? {} : { T: STEPS };
     const base = attempt(name, { ...options, set: horizon });
     if (base instanceof BoundlabError) return expect(place, base.message).toBe('data');
+    // No setting could change a curve that is 0 everywhere.
+    if (base.points.length > 0) expect(measuredOf(base)).not.toEqual(base.points.map(() => 0));
 
     const changes = oneIn(4, Object.entries(listChanges(base)), ([setting]) => `${place} ${name} ${setting}`);
     const defects = changes.flatMap(([setting, value]) => {
