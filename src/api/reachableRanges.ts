@@ -20,10 +20,8 @@ import { theorem as readTheorem, specOf, writtenSpecOf } from '../model/reader/t
 import { drawTestCase, NoTestCase, type ScenarioCombination } from '../model/simulation/generateTestCase.js';
 import { claimedHorizons } from '../model/simulation/hypotheses.js';
 import {
-  buildSetup,
-  floatField,
+  floatScopeOf,
   measuredSymbols,
-  scopeOf,
   type TestCase,
   type TheoremUnderTest,
   theoremUnderTest,
@@ -86,7 +84,7 @@ function whenToApply({ when, right, expected }: Claim): Expr[] {
 /** Tests whether each claim applies to an early iteration or to the last, as far as that is known without a run. */
 function reachesClaims(underTest: TheoremUnderTest, testCase: TestCase): boolean {
   const { T } = testCase.parameters;
-  const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField) as never;
+  const scope = floatScopeOf(underTest, testCase) as never;
   const measured = measuredSymbols(underTest);
   const isKnown = (symbol: string): boolean => symbol === 'k' || (symbol in scope && !measured.has(symbol));
   const iterations = [T, ...Array.from({ length: Math.min(T, DEFAULT_HORIZON) }, (_, k) => k)];

@@ -9,7 +9,7 @@ import { RunMonitor } from '../../engines/reproduce/sampleRuns.js';
 import { fromClaim } from '../../engines/reproduce/sharedMeasure.js';
 import type { Theorem } from '../../model/definitions/theorem.js';
 import { prepare } from '../../model/simulation/prepareRuns.js';
-import { buildSetup, scopeOf } from '../../model/simulation/prepareTestCase.js';
+import { floatScopeOf } from '../../model/simulation/prepareTestCase.js';
 import { seededStreams } from '../../numerics/random.js';
 import { floatField } from '../../numerics/spaces/float64.js';
 import { library, resolveTheorem } from '../handbook.js';
@@ -32,7 +32,7 @@ export function findCoveringTheorem(job: PlannedJob): string | undefined {
   const { loaded } = job.curve;
   if (!loaded || loaded.isUserTheorem) return undefined;
   const { underTest, testCase } = job.plan;
-  const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  const scope = floatScopeOf(underTest, testCase);
   // The split of the rows determines the number of workers.
   const workerCount = job.parts.shards && findWorkerCount(loaded.theorem);
   const ofMethod = (theorem: Theorem): string[] =>

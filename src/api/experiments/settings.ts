@@ -29,8 +29,7 @@ import type { Network } from '../../model/problems/problem.js';
 import { constantShape } from '../../model/reader/proposals/families.js';
 import { inEngineSymbols, symbolText } from '../../model/simulation/describe.js';
 import { evaluateGiven, type GivenValues } from '../../model/simulation/givenValues.js';
-import { buildSetup, scopeOf, theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
-import { floatField } from '../../numerics/spaces/float64.js';
+import { floatScopeOf, theoremUnderTest } from '../../model/simulation/prepareTestCase.js';
 import { validateOptions } from '../optionFields.js';
 import { Problem } from '../problem/problem.js';
 import { expectValues, parameterNames } from '../theoremAt.js';
@@ -261,7 +260,7 @@ export function expectUsed({ plan, parts }: PlannedJob, given: GivenValues): voi
       'this method chooses its own examples, so the value would have no effect',
       `Its parameters are ${parameterNames(underTest.theorem).join(', ')}.`,
     );
-  const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  const scope = floatScopeOf(underTest, testCase);
   const fields = AXES.map((axis) => parts.instance[axis]?.instance);
   const used: Record<string, unknown> = Object.assign({}, ...fields, scope);
   for (const [name, value] of Object.entries(given)) {

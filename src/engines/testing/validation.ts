@@ -10,10 +10,9 @@ import { effortOf } from '../../model/simulation/effort.js';
 import { NoTestCase } from '../../model/simulation/generateTestCase.js';
 import {
   assumedName,
-  buildSetup,
   claimFormulas,
   floatField,
-  scopeOf,
+  floatScopeOf,
   type TheoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
 import { drawPool } from '../../model/simulation/testCasePool.js';
@@ -37,8 +36,7 @@ export function checkWellFormed(underTest: TheoremUnderTest, pool: readonly Labe
   const { theorem, id } = underTest;
   const where = `theorem ${id}`;
   const runner = new TestRunner(underTest, 0, effortOf({}));
-  const constants = ({ testCase }: LabeledTestCase): Measurements =>
-    scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  const constants = ({ testCase }: LabeledTestCase): Measurements => floatScopeOf(underTest, testCase);
   const valuesAfterRun = (entry: LabeledTestCase): Measurements => {
     const observed = runner.direct(entry.testCase, 0);
     return { ...constants(entry), ...observed.scope, ...observed.rows.at(-1) };

@@ -13,14 +13,7 @@ import type { Expr } from '../../language/ir/nodes.js';
 import { conjuncts } from '../../language/ir/traverse.js';
 import type { Claim } from '../definitions/claim.js';
 import { AttemptsExhausted, TestCaseArbitrary } from './generateTestCase.js';
-import {
-  buildSetup,
-  floatField,
-  measuredSymbols,
-  scopeOf,
-  type TestCase,
-  type TheoremUnderTest,
-} from './prepareTestCase.js';
+import { floatScopeOf, measuredSymbols, type TestCase, type TheoremUnderTest } from './prepareTestCase.js';
 import { combinationsSatisfying, scenarioCombinations } from './scenarioCombinations.js';
 
 /** The test cases of a theorem, in equal parts for some of its claims. They shrink within the theorem's whole class. */
@@ -71,7 +64,7 @@ function firstDraw(testCases: TestCaseArbitrary): TestCase | undefined {
 
 /** Returns the parts of a claim's condition whose symbols have values before the method runs. */
 function conditionsBeforeRun(underTest: TheoremUnderTest, { when }: Claim, testCase: TestCase): Expr[] {
-  const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  const scope = floatScopeOf(underTest, testCase);
   const measured = measuredSymbols(underTest);
   const isKnown = (symbol: string): boolean => symbol in scope && !measured.has(symbol);
   return (when ? conjuncts(when) : []).filter((part) => freeSymbols(part).every(isKnown));

@@ -8,9 +8,8 @@ import type { ParameterRule, TheoremPresentation } from '../../model/definitions
 import { AXES } from '../../model/problems/assumption.js';
 import { isOfFamily } from '../../model/simulation/hypotheses.js';
 import {
-  buildSetup,
   floatField,
-  scopeOf,
+  floatScopeOf,
   type TestCase,
   type TheoremUnderTest,
 } from '../../model/simulation/prepareTestCase.js';
@@ -134,7 +133,7 @@ function withPart(instance: TestCase['instance'], part: Part, data: unknown): Te
 }
 
 function parameterControls(underTest: TheoremUnderTest, testCase: TestCase): Control[] {
-  const scope = constantsIn(underTest, testCase);
+  const scope = floatScopeOf(underTest, testCase);
   return Object.entries(underTest.theorem.parameters).flatMap(([name, rule]): Control[] => {
     const value = testCase.parameters[name];
     if (rule.kind === 'formula' || value === undefined || isOfFamily(underTest.theorem, name)) return [];
@@ -160,11 +159,6 @@ function parameterControls(underTest: TheoremUnderTest, testCase: TestCase): Con
       },
     ];
   });
-}
-
-/** Evaluates the constants and parameters of a test case. */
-function constantsIn(underTest: TheoremUnderTest, testCase: TestCase): Record<string, Scalar> {
-  return scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
 }
 
 type Range = Extract<ParameterRule, { kind: 'range' }>;
@@ -196,7 +190,7 @@ export interface Computed {
 }
 
 export function computedOf(underTest: TheoremUnderTest, testCase: TestCase): Computed[] {
-  const scope = constantsIn(underTest, testCase);
+  const scope = floatScopeOf(underTest, testCase);
   return Object.entries(underTest.theorem.parameters).flatMap(([name, rule]) => {
     if (rule.kind !== 'formula' || name in testCase.parameters) return [];
     return [

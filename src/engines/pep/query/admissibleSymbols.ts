@@ -4,7 +4,7 @@
 
 import { DefinitionError, InstanceError } from '../../../common/errors.js';
 import { effortOf } from '../../../model/simulation/effort.js';
-import { buildSetup, floatField, scopeOf, type TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
+import { floatField, floatScopeOf, type TheoremUnderTest } from '../../../model/simulation/prepareTestCase.js';
 import { drawPool } from '../../../model/simulation/testCasePool.js';
 import type { ReadClaim } from './readClaim.js';
 import { completed, type Draw, STARTS, type Symbols } from './symbols.js';
@@ -73,12 +73,10 @@ function candidatesFor(underTest: TheoremUnderTest, parsed: ReadClaim): readonly
 }
 
 /** The seed is fixed, because worst cases must not depend on the seed of a check. */
-function testCaseScopes(underTest: TheoremUnderTest): ReturnType<typeof scopeOf>[] {
+function testCaseScopes(underTest: TheoremUnderTest): ReturnType<typeof floatScopeOf>[] {
   try {
     const pool = drawPool(underTest, 1, effortOf({}));
-    return pool.map(({ testCase }) =>
-      scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField),
-    );
+    return pool.map(({ testCase }) => floatScopeOf(underTest, testCase));
   } catch (error) {
     // A theorem that no scenario can run may still have a worst case.
     if (error instanceof DefinitionError) return [];

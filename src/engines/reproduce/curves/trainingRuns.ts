@@ -6,13 +6,11 @@ import type { ParameterRule, Theorem } from '../../../model/definitions/theorem.
 import type { Problem } from '../../../model/problems/problem.js';
 import { hypothesisOf } from '../../../model/simulation/hypotheses.js';
 import { prepare } from '../../../model/simulation/prepareRuns.js';
-import { buildSetup, floatField, scopeOf } from '../../../model/simulation/prepareTestCase.js';
+import { floatField, floatScopeOf } from '../../../model/simulation/prepareTestCase.js';
 import { trainingSizes } from '../../../model/simulation/training.js';
 import { seededStreams } from '../../../numerics/random.js';
-import type { OracleCosts } from '../cost.js';
-import { CostMeter } from '../cost.js';
-import type { RunPlan } from '../planRun.js';
-import { withoutClaim } from '../planRun.js';
+import { CostMeter, type OracleCosts } from '../cost.js';
+import { type RunPlan, withoutClaim } from '../planRun.js';
 import { buildPart, oracleCostsOf, type ProblemParts, withScenario } from '../problem/parts.js';
 import type { Curve } from './curve.js';
 
@@ -94,7 +92,7 @@ export function withBatches(plan: RunPlan, parts: ProblemParts): RunPlan {
 
 /** Returns the sizes of the training set of a planned run. */
 export function sizesOf({ underTest, testCase }: RunPlan): { n: number; m: number } {
-  const scope = scopeOf(underTest, testCase, buildSetup(underTest, testCase.instance), floatField);
+  const scope = floatScopeOf(underTest, testCase);
   return trainingSizes(underTest.theorem, scope, floatField);
 }
 

@@ -9,8 +9,7 @@ import { type Method, parameterFormula } from '../../../model/definitions/method
 import type { Theorem } from '../../../model/definitions/theorem.js';
 import type { Oracle } from '../../../model/problems/oracle.js';
 import type { Stream, Streams } from '../../../numerics/random.js';
-import type { RunPlan } from '../planRun.js';
-import { withoutClaim } from '../planRun.js';
+import { type RunPlan, withoutClaim } from '../planRun.js';
 
 const UNEQUAL_DATA = 'the theorem assumes that all workers sample the same data (unbiased), but each has its own rows';
 
