@@ -17,8 +17,7 @@
 
 import { minOf } from '../../common/arrays.js';
 import { mean } from '../../model/library/computations/vectors.js';
-import { fitLine } from '../../numerics/fitLine.js';
-import { halvesOf, type Point, SLOPE_TOLERANCE } from './statistics.js';
+import { fitLogarithms, halvesOf, type Point, SLOPE_TOLERANCE } from './statistics.js';
 
 /** The linear phase ends at most this factor above the final level. */
 const LARGEST_MARGIN = 30;
@@ -56,12 +55,6 @@ function laterHalf(points: readonly Point[]): readonly Point[] {
   const middle = (points[0]?.x + (points.at(-1)?.x ?? 0)) / 2;
   return points.filter(({ x }, i) => x >= middle || i >= points.length - 2);
 }
-
-const fitLogarithms = (points: readonly Point[], floor = 0) =>
-  fitLine(
-    points.map(({ x }) => x),
-    points.map(({ measured }) => Math.log(measured - floor)),
-  );
 
 function isLevel(tail: readonly Point[]): boolean {
   const { slope, intercept } = fitLogarithms(tail);

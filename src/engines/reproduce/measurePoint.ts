@@ -62,7 +62,7 @@ function measureFloor(run: PointRun): Sample {
     run,
     recordCurve(run, at, () => run.progress()),
   );
-  const { measured, bound } = summarize(rows, { kind: 'mean' });
+  const { measured, bound } = summarize(rows);
   const exceeds = rows.some((row) => row.exceeds);
   return { x: rows[0].x, value: measured, bound, excess: measured - bound, exceeds };
 }

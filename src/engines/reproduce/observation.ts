@@ -8,48 +8,56 @@ import { FLOAT_SLACK } from '../../model/simulation/tolerances.js';
 import { sharedArena } from '../../numerics/arena.js';
 import { type Stream, seededStreams } from '../../numerics/random.js';
 import type { LabeledData } from './classifiers.js';
-import type { ControlResult, Tunings } from './controls.js';
-import { type BoundComparison, compareWithBound } from './excess.js';
+import type { Tunings } from './controls.js';
+import { compareWithBound, runUntilDecided } from './excess.js';
 import { type Experiment, NoExperiment } from './experiment.js';
-import { fitSlope } from './slopes.js';
-import { finitePrefix, type Point, type Sample, type Samples, type Statistic, summarize } from './statistics.js';
+import { controlOf, finitePoint, labelsOf, type Measurement, NOT_MEASURED, slopeOf } from './reproduction.js';
+import { testSeparation } from './separation.js';
+import { fitSlope, fittedPoints } from './slopes.js';
+import { finitePrefix, MEAN, meanInterval, type Sample, type Statistic, summarize } from './statistics.js';
 import type { SweepOptions } from './sweep.js';
 
-export interface Observation {
-  /** The runs of the method, and their means. */
-  readonly samples: readonly Samples[];
-  readonly points: readonly Point[];
-  /** The first is the ablation. Each ends before its first value that is not finite. */
-  readonly controls: readonly Pick<ControlResult, 'name' | 'points' | 'fitted'>[];
-  /** Set if the code returns a bound. */
-  readonly comparison?: BoundComparison;
-}
-
-export interface ObservationOptions extends SweepOptions {
+interface ObservationOptions extends SweepOptions {
   readonly tunings: Tunings;
 }
 
 type Curves = Readonly<Record<string, readonly number[]>>;
 
-const MEAN: Statistic = { kind: 'mean' };
-
-/** Averages each curve over the runs. The images are loaded only if the code reads them. */
-export function observeCurves(
-  experiment: Experiment,
-  loadData: () => LabeledData,
-  options: ObservationOptions,
-): Observation {
-  const byRun = runCode(experiment, loadData, options);
-  const samplesOf = (name: string): Samples[] =>
-    experiment.values.map((x, i) => byRun.map((curves) => sampleOf(x, curves[name][i], curves.bound?.[i])));
-  const meansOf = (name: string): Point[] => samplesOf(name).map((runs) => summarize(runs, MEAN));
-  const [method, ...others] = curveNames(experiment, byRun);
-  const controls = others.map((name) => {
-    const points = finitePrefix(meansOf(name));
-    return { name, points, fitted: fitSlope(experiment, points) };
+/** Averages each curve over the runs, and tests the bound if there is one. The images are loaded on demand. */
+export function observe(experiment: Experiment, loadData: () => LabeledData, options: ObservationOptions): Measurement {
+  let data: LabeledData | undefined;
+  const images = (): LabeledData => (data ??= loadData());
+  const { method, others, comparison } = runUntilDecided(options, (sampling) =>
+    compareCurves(experiment, runCode(experiment, images, { ...options, ...sampling })),
+  );
+  const runs = method.samples[0].length;
+  const controls = others.map(({ name, means }) => {
+    const points = finitePrefix(means);
+    return { name, runs, points, fitted: fitSlope(experiment, points) };
   });
-  const observation = { samples: samplesOf(method), points: meansOf(method), controls };
-  if (!byRun[0].bound) return observation;
+  const judgment = comparison && testSeparation(experiment, comparison, controls[0]);
+  return {
+    ...NOT_MEASURED,
+    ...labelsOf(experiment),
+    ...(judgment ?? { status: 'measured', caveat: 'an observation does not test the theorem' }),
+    fitted: slopeOf(experiment, fitSlope(experiment, method.means)),
+    boundSlope: slopeOf(experiment, fitSlope(experiment, method.means, 'bound')),
+    fittedPoints: fittedPoints(experiment, method.means).length,
+    points: method.means.map((point, i) => ({ ...finitePoint(point), ...meanInterval(method.samples[i]) })),
+    controls: controls.map((control) => controlOf(experiment, control)),
+    setting: data ? [`Data: ${data.title}`] : [],
+    runs,
+    ...(experiment.spec.note !== undefined && { note: experiment.spec.note }),
+  };
+}
+
+/** Collects the samples of each curve. The method is compared with the bound, if the code returns one. */
+function compareCurves(experiment: Experiment, byRun: readonly Curves[]) {
+  const [method, ...others] = curveNames(experiment, byRun).map((name) => {
+    const samples = experiment.values.map((x, i) => byRun.map((run) => sampleOf(x, run[name][i], run.bound?.[i])));
+    return { name, samples, means: samples.map((runs) => summarize(runs)) };
+  });
+  if (!byRun[0].bound) return { method, others };
   const { is, quantifier } = experiment.claim;
   if (is !== '<=' && is !== '=')
     throw new DefinitionError({
@@ -58,7 +66,7 @@ export function observeCurves(
       advice: 'Name such a claim in the field "claim".',
     });
   const statistic: Statistic = quantifier.kind === 'every-run' ? { kind: 'every-run' } : MEAN;
-  return { ...observation, comparison: compareWithBound(experiment, observation.samples, statistic) };
+  return { method, others, comparison: compareWithBound(experiment, method.samples, statistic) };
 }
 
 function runCode(

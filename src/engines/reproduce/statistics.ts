@@ -40,6 +40,8 @@ export type Samples = readonly Sample[];
 export type Statistic =
   { readonly kind: 'every-run' | 'mean' } | { readonly kind: 'quantile'; readonly failureProbability: number };
 
+export const MEAN: Statistic = { kind: 'mean' };
+
 export interface Point {
   readonly x: number;
   readonly measured: number;
@@ -63,7 +65,7 @@ function variance(values: readonly number[]): number {
   return mean(values.map((value) => (value - center) ** 2));
 }
 
-export function summarize(samples: Samples, statistic: Statistic): Point {
+export function summarize(samples: Samples, statistic = MEAN): Point {
   const values = samples.map(({ value }) => value);
   const measured =
     statistic.kind === 'quantile'
@@ -91,12 +93,20 @@ export function meanInterval(samples: Samples): { low: number; high: number } | 
   return Number.isFinite(radius) ? { low: mean(values) - radius, high: mean(values) + radius } : undefined;
 }
 
-/** Fits the least-squares slope on log-log axes. It is NaN unless all values are positive and finite. */
-export const exponentOf = (points: readonly Point[], side: 'measured' | 'bound' = 'measured'): number =>
+/** Fits a line on a logarithmic vertical axis, on which a linear rate is straight. */
+export const fitLogarithms = (points: readonly Point[], floor = 0) =>
   fitLine(
-    points.map(({ x }) => Math.log(x)),
-    points.map((point) => Math.log(point[side])),
-  ).slope;
+    points.map(({ x }) => x),
+    points.map(({ measured }) => Math.log(measured - floor)),
+  );
+
+/** Fits a line on log-log axes, on which a power law is straight. */
+const fitLogLog = (points: readonly Point[], side: keyof Point) =>
+  fitLogarithms(points.map((point) => ({ ...point, x: Math.log(point.x), measured: point[side] })));
+
+/** Fits the exponent of a power law. It is NaN unless all values are positive and finite. */
+export const exponentOf = (points: readonly Point[], side: 'measured' | 'bound' = 'measured'): number =>
+  fitLogLog(points, side).slope;
 
 /** Splits points into an earlier and a later half, which overlap. A curve follows a law only if both have its slope. */
 export function halvesOf(points: readonly Point[]): (readonly Point[])[] {
@@ -110,14 +120,9 @@ export function halvesOf(points: readonly Point[]): (readonly Point[])[] {
 const POWER_LAW_DETERMINATION = 0.95;
 
 export function isPowerLaw(points: readonly Point[]): boolean {
-  const logX = points.map(({ x }) => Math.log(x));
-  const logY = points.map(({ measured }) => Math.log(measured));
   // On a short range, a geometric curve is nearly straight on log-log axes too.
-  const ofGeometric = fitLine(
-    points.map(({ x }) => x),
-    logY,
-  ).determination;
-  return points.length > 2 && fitLine(logX, logY).determination >= Math.max(POWER_LAW_DETERMINATION, ofGeometric);
+  const least = Math.max(POWER_LAW_DETERMINATION, fitLogarithms(points).determination);
+  return points.length > 2 && fitLogLog(points, 'measured').determination >= least;
 }
 
 /** Estimates the half-width of a slope's 95% interval, by a grouped jackknife over independent runs. */
