@@ -5,7 +5,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type LocalSlurm, startSlurm } from './localSlurm.js';
 import { runLogged, withoutStoredMark } from './messages.js';
 
@@ -33,6 +33,11 @@ const mergedResults = (out: string): string => readFileSync(join(folder, out, 'r
 const lastLines = (text: string): string => text.trimEnd().split('\n').slice(-2).join('\n');
 
 describe('boundlab cluster submit, on a real Slurm', () => {
+  // Jobs that have ended still fill the queue until Slurm purges them, which it does once a minute.
+  beforeEach(async () => {
+    while (runSlurm('squeue', '--noheader', '--states=all') !== '') await setTimeout(1000);
+  }, 180_000);
+
   it('reports an unknown partition and a full queue', async () => {
     expect(await boundlab(`cluster submit check ${CHEAP} --shards 2 --partition mian --out none`)).toMatchObject({
       status: 2,
