@@ -42,7 +42,8 @@ export interface Assumption {
   readonly latex: string;
   readonly constants?: readonly {
     readonly symbol: string;
-    readonly dimension: string;
+    /** Its unit, such as 'F/X^2'. It is missing if it depends on an exponent, as in L*|x - y|^nu. */
+    readonly dimension?: string;
     readonly is: BoundDirection;
     /** Whether it counts something. A counterexample must survive a rounding error in every other constant. */
     readonly isCount?: boolean;
@@ -177,7 +178,7 @@ function parseConditions(
       });
     return {
       symbol,
-      dimension: isPure(unit) ? '1' : showDimension(unit),
+      ...(unit !== 'varies' && { dimension: isPure(unit) ? '1' : showDimension(unit) }),
       is: directions?.[symbol] ?? directionOf(symbol, conditions),
     };
   });

@@ -507,8 +507,12 @@ function decideInFloat64(
   return { outcome: 'unknown', reason: `attained to float64 rounding; not decided further: ${cause.message}` };
 }
 
+/** Squares overflow near this size. */
+const LARGEST_ROOT = 1e150;
+
 /**
  * Returns a test of whether an excess is within the float64 error on the scale of a run, however large its ratio is.
+ * A NaN is such an error once the run has diverged to the end of the range of float64.
  */
 function negligibleExcessTest(
   runner: TestRunner,
@@ -524,8 +528,10 @@ function negligibleExcessTest(
   const computationError = COMPUTATION_ERROR * Math.max(0, maxOf(dataSizes));
   // An external optimizer may compute with fewer digits, as in float32.
   const spacing = runner.underTest.theorem.method?.external?.spacing() ?? 0;
+  const huge = records.find(({ comparison: { left } }) => Number.isFinite(left) && Math.abs(left) >= LARGEST_ROOT);
   return ({ comparison: { left, right, ratio }, at: { k = 0 } }) => {
     const excess = Math.abs(left - right);
+    if (Number.isNaN(excess)) return huge?.at.k !== undefined && k >= huge.at.k;
     if (excess < spacing * (EXTERNAL_ULPS * magnitude + EXTERNAL_ULPS_PER_STEP * k * Math.abs(right))) return true;
     if (claim.is === '=') return false;
     const relativeError = ratio > 1 + FLOAT_MARGIN ? dataError : ACCUMULATED_ERROR;

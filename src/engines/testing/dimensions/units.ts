@@ -10,13 +10,23 @@ import type { ParameterRule } from '../../../model/definitions/theorem.js';
 import { requirementsOf } from '../../../model/simulation/setup/registry.js';
 import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
 
-/** Returns the unit of every symbol of a theorem. Units that the theorem declares override the standard ones. */
+/** The unit of a constant depends on an exponent, as in L*|x - y|^nu. */
+export class VaryingUnitError extends UnitError {}
+
+/**
+ * Returns the unit of every symbol of a theorem. Units that the theorem declares override the standard ones.
+ *
+ * @throws {@link VaryingUnitError} if a constant has no fixed unit.
+ */
 export function symbolDimensions({ theorem, library, id }: TheoremUnderTest): Record<string, string> {
   const symbols: Record<string, string> = { ...standardDimensions };
   for (const { requirement, assumption } of requirementsOf(library, theorem, `theorem ${id}`, 'all'))
     requirement.symbols.forEach((symbol, i) => {
       // A map T takes points to points, so its Lipschitz constant has no unit.
-      symbols[symbol] = requirement.target === 'T' ? '1' : assumption.constants![i].dimension;
+      const unit = requirement.target === 'T' ? '1' : assumption.constants![i].dimension;
+      if (!unit)
+        throw new VaryingUnitError({ where: `theorem ${id}`, problem: `the unit of ${symbol} depends on an exponent` });
+      symbols[symbol] = unit;
     });
   Object.assign(symbols, theorem.symbols);
   for (const [name, rule] of Object.entries(theorem.parameters)) {

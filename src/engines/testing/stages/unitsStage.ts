@@ -12,7 +12,7 @@ import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulatio
 import { FLOAT_SLACK, UNDERFLOW } from '../../../model/simulation/tolerances.js';
 import { seededStreams } from '../../../numerics/random.js';
 import { rescaled } from '../dimensions/rescaled.js';
-import { checkDimensions, hasNumericConstant } from '../dimensions/units.js';
+import { checkDimensions, hasNumericConstant, VaryingUnitError } from '../dimensions/units.js';
 
 /** Powers of four, so that products, quotients and square roots stay exact in float64. */
 const RESCALING: Similarity = { value: 16, length: 4 };
@@ -34,6 +34,7 @@ export function testUnits(
     return { outcome: 'holds', why: checkRescaling(underTest, testCases) };
   } catch (error) {
     if (!(error instanceof UnitError)) throw error;
+    if (error instanceof VaryingUnitError) return { outcome: 'not-applicable', why: error.problem };
     if (hasNumericConstant(underTest))
       return { outcome: 'not-applicable', why: 'a constant is given as a number, which fixes the units' };
     return {

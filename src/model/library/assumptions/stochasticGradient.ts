@@ -81,6 +81,7 @@ export const boundedMoment = assumption({
     'be infinite.',
   holds: 'E[(|g(x)|/G)^p] <= 1',
   constants: { p: 'exact', G: 'upper' },
+  ranges: { p: 'p > 1 and p <= 2' },
 });
 
 export const noiseMoment = assumption({
@@ -88,6 +89,7 @@ export const noiseMoment = assumption({
   definition: 'Bounded p-th moment of the gradient noise, with 1 < p <= 2 (heavy tails). The variance may be infinite.',
   holds: 'E[(|g(x) - ∇f(x)|/sigma)^p] <= 1',
   constants: { p: 'exact', sigma: 'upper' },
+  ranges: { p: 'p > 1 and p <= 2' },
 });
 
 export const varianceGrowth = assumption({

@@ -3,10 +3,11 @@
 import type { CheckedCondition } from '../../../language/check/condition.js';
 import { partsOfCondition } from '../../../language/check/condition.js';
 import { UnitInference } from '../../../language/check/unitInference.js';
-import type { Dimension } from '../../../language/ir/dimension.js';
+import { literal } from '../../../language/ir/build.js';
+import { type Dimension, sameDimension } from '../../../language/ir/dimension.js';
 import { symbolic } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { conjuncts, isApply, rewrite } from '../../../language/ir/traverse.js';
+import type { Expr, ExprOf } from '../../../language/ir/nodes.js';
+import { conjuncts, contains, isApply, rewrite } from '../../../language/ir/traverse.js';
 
 /** A condition stays true if an upper bound grows or a lower bound shrinks. Any other constant is exact. */
 export type BoundDirection = 'upper' | 'lower' | 'exact';
@@ -38,7 +39,7 @@ function slackTrend(comparison: Expr, name: string): Trend {
  * negative.
  */
 function trendOf(expr: Expr, name: string): Trend {
-  if (expr.op === 'variable') return expr.variable.role === 'parameter' && expr.variable.name === name ? 1 : undefined;
+  if (expr.op === 'variable') return hasParameter(expr, name) ? 1 : undefined;
   const trends = expr.args.map((arg) => trendOf(arg, name));
   const [a, b] = trends;
   if (isApply(expr, 'add', 'multiply')) return combined(a, b);
@@ -49,19 +50,35 @@ function trendOf(expr: Expr, name: string): Trend {
   return trends.every((trend) => trend === undefined) ? undefined : 0;
 }
 
+/** Two values of the symbolic exponents. A unit that is the same for both does not depend on them. */
+const TRIAL_EXPONENTS = [0.375, 0.625];
+
 /**
  * Returns the unit that a constant must have, such as F/X^2 for the L of |∇f(x) - ∇f(y)| <= L*|x - y|, if there is
- * exactly one.
+ * exactly one. The unit of the L in L*|x - y|^nu 'varies' with nu.
  */
-export function impliedUnit(name: string, conditions: readonly CheckedCondition[]): Dimension | undefined {
-  // Each condition has its own variable objects, so constants are unified by name.
-  const parts = conditions
-    .flatMap(partsOfCondition)
-    .map((expr) =>
-      rewrite(expr, (part) =>
-        part.op === 'variable' && part.variable.role === 'parameter' ? symbolic(part.variable.name) : undefined,
-      ),
-    );
+export function impliedUnit(name: string, conditions: readonly CheckedCondition[]): Dimension | 'varies' | undefined {
+  const parts = conditions.flatMap(partsOfCondition);
+  const unit = unitIn(parts, name, symbolic);
+  if (unit) return unit;
+  const isExponent = (symbol: string): boolean =>
+    parts.some((expr) => contains(expr, (part) => isApply(part, 'power') && hasParameter(part.args[1], symbol)));
+  const [first, second] = TRIAL_EXPONENTS.map((value) =>
+    unitIn(parts, name, (symbol) => (isExponent(symbol) ? literal(value) : symbolic(symbol))),
+  );
+  return first && second && (sameDimension(first, second) ? first : 'varies');
+}
+
+const isParameter = (expr: Expr): expr is ExprOf<'variable'> =>
+  expr.op === 'variable' && expr.variable.role === 'parameter';
+
+const hasParameter = (expr: Expr, name: string): boolean =>
+  contains(expr, (part) => isParameter(part) && part.variable.name === name);
+
+/** @param constant - Replaces each constant by its name, since each condition has its own variable objects. */
+function unitIn(parts: readonly Expr[], name: string, constant: (name: string) => Expr): Dimension | undefined {
   const units = new UnitInference((of) => (of.type.kind === 'vector' ? { F: 0, X: 1 } : undefined));
-  return parts.every((expr) => units.dimensionOf(expr)) ? units.dimensionOf(symbolic(name)) : undefined;
+  const fits = (expr: Expr): unknown =>
+    units.dimensionOf(rewrite(expr, (part) => (isParameter(part) ? constant(part.variable.name) : undefined)));
+  return parts.every(fits) ? units.dimensionOf(constant(name)) : undefined;
 }

@@ -83,6 +83,6 @@ export function constantUnitsOf({ property, symbols, target }: Requirement): [sy
     (isCondition(property) ? conditionAssumption(property) : ownValue(assumptions, property)) ?? {};
   // A map T takes points to points, so a bound on its slope is a pure number.
   return symbols.flatMap((symbol, i) =>
-    constants[i] ? [[symbol, target === 'T' ? '1' : constants[i].dimension] as const] : [],
+    constants[i]?.dimension ? [[symbol, target === 'T' ? '1' : constants[i].dimension] as const] : [],
   ) as [string, string][];
 }

@@ -13,7 +13,7 @@ import { InstanceError, withoutStackTrace } from '../../../common/errors.js';
 import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import { symbolFor } from '../../../language/ir/symbols.js';
-import { isApply } from '../../../language/ir/traverse.js';
+import { conjuncts, isApply } from '../../../language/ir/traverse.js';
 import { pow } from '../../../numerics/pow.js';
 import { floatField } from '../../../numerics/spaces/float64.js';
 import { rangeOfConstant } from '../../problems/assumption.js';
@@ -91,8 +91,12 @@ class Fitter {
     const { values, options } = this;
     const declared = assumption.constants ?? [];
     const symbols = declared.map((_, i) => requirement.symbols[i] ?? `${requirement.fact} ${i}`);
-    const ranges = symbols.map((symbol) => numericRange(options.conditions, symbol));
-    // The range of an exponent, such as 1 < p <= 2, is often only in the text of a definition, so it must be stated.
+    const ranges = declared.map(({ symbol, is }, i) => {
+      const ofClass =
+        is === 'exact' && assumption.ranges?.[symbol] ? conjuncts(rangeOfConstant(assumption, symbol)) : [];
+      return numericRange(options.conditions, symbols[i], numericRange(ofClass, symbolFor(symbol)));
+    });
+    // An exponent is drawn from its range, which the class or the theorem must bound.
     if (declared.some(({ is }, i) => is === 'exact' && !ranges[i].every(Number.isFinite))) return undefined;
     const constants = declared.map(({ is }, i) => values.get(symbols[i]) ?? this.freeValue(is === 'exact', ranges[i]));
     const grid = this.gridFor(isOnSet(need));
@@ -116,7 +120,7 @@ class Fitter {
     };
   }
 
-  private freeValue(isExponent: boolean, [low, high]: readonly [number, number]): number {
+  private freeValue(isExponent: boolean, [low, high]: Range): number {
     const { freeConstants } = this.line;
     const position = freeConstants[this.freeCount++ % freeConstants.length];
     return isExponent ? low + position * (high - low) : clamp(pow(10, 6 * position - 3), [low, high]);
@@ -161,15 +165,19 @@ function isInRange({ assumption }: Need, constants: readonly number[]): boolean 
   });
 }
 
-/** Returns the range that hypotheses such as `a <= 0` and `p > 1` leave to a symbol. */
-function numericRange(conditions: readonly Expr[], symbol: string): [number, number] {
-  const range: [number, number] = [-Infinity, Infinity];
-  for (const condition of conditions.filter((expr) => isApply(expr, '<=', '>=', '<', '>'))) {
+type Range = readonly [low: number, high: number];
+
+/** Returns the part of a range that hypotheses such as `a <= 0` and `p = 3/2` leave to a symbol. */
+function numericRange(conditions: readonly Expr[], symbol: string, within: Range = [-Infinity, Infinity]): Range {
+  let [low, high] = within;
+  for (const condition of conditions.filter((expr) => isApply(expr, '<=', '>=', '<', '>', '='))) {
     const [named, number] = condition.args;
-    if (named.op === 'variable' && named.variable.symbol === symbol && number.op === 'literal')
-      range[isApply(condition, '<=', '<') ? 1 : 0] = Number(number.digits);
+    if (named.op !== 'variable' || named.variable.symbol !== symbol || freeSymbols(number).length > 0) continue;
+    const end = evaluate(number, {});
+    if (isApply(condition, '<=', '<', '=')) high = Math.min(high, end);
+    if (isApply(condition, '>=', '>', '=')) low = Math.max(low, end);
   }
-  return range;
+  return [low, high];
 }
 
 type FloatFunction = Record<'value' | 'slope' | 'curvature', (x: number) => number>;

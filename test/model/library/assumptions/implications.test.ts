@@ -14,6 +14,7 @@ const EXPECTED: Readonly<Record<string, readonly number[]>> = {
   'dominant-curvature => strongly-convex': [0.3 * 4],
   'interpolation => variance-at-minimizer': [0],
   'smooth => generalized-smooth': [4, 0],
+  'smooth => holder-smooth': [4, 1],
   'cocoercive => lipschitz-operator': [1 / 4],
   'convex, minimizer => quasar-convex': [1],
   'strongly-convex, smooth => similar-hessians': [(10 - 4) / 2],
