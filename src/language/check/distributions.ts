@@ -19,8 +19,10 @@ export function checkDistribution(node: DistributionNode, scope: Scope, defaultT
   const sizes = node.sizes.map((size) => checkSize(size, scope));
   const type = typeOfSizes(sizes, span);
   const draw = (details: Draw): Expr => ({ op: 'draw', ...details, ...(arbitrary && { arbitrary }), span });
-  if (node.kind === 'named')
-    return draw(checkNamed(node, scope, type, sizes.length === 0 && drawsVector(node.name) ? defaultType : type));
+  if (node.kind === 'named') {
+    const named = defaultType && sizes.length > 0 ? withoutStandardParameters(node) : node;
+    return draw(checkNamed(named, scope, type, sizes.length === 0 && drawsVector(node.name) ? defaultType : type));
+  }
   const first = scope.check(node.first);
   const last = scope.check(node.last);
   const integers = (ends: readonly Expr[]): Expr => draw({ distribution: 'integers', args: ends, type });
@@ -29,6 +31,13 @@ export function checkDistribution(node: DistributionNode, scope: Scope, defaultT
   if (isOfIterates && first.args.length === 1)
     return reference(first.variable, [integers([first.args[0], last.args[0]])], span);
   return integers([first, last].map(expectScalar));
+}
+
+/** An update rule draws vectors only from a standard distribution, which N(0, 1)^d and U(0, 1)^d are. */
+function withoutStandardParameters(node: Named): Named {
+  const parameters = node.args.map((arg) => (arg.kind === 'number' && arg.subscripts.length === 0 ? arg.digits : ''));
+  const isStandard = ['normal', 'uniform'].includes(distributionNamed(node.name) ?? '') && parameters.join() === '0,1';
+  return isStandard ? { ...node, args: [] } : node;
 }
 
 function checkSize(node: Node, scope: Scope): Expr {

@@ -5,6 +5,7 @@
 import { apply, literal, oracle, SCALAR, variable } from '../ir/build.js';
 import type { Expr, ExprOf } from '../ir/nodes.js';
 import { bestLossOf, lineSearchOf, objectiveTerms, withoutRows } from '../ir/rewrites.js';
+import { asMean } from '../ir/schedule.js';
 import { isNonNegative } from '../ir/signs.js';
 import { isLiteral, isQuery, isSame, isVariable, squaredNormOf } from '../ir/traverse.js';
 import { allNodes, bareName, childNodes, type Node, type NodeOf, replaceNodes } from '../syntax/ast.js';
@@ -33,7 +34,7 @@ export function checkMinimization(node: NodeOf<'reduce'>, scope: Scope): Expr {
     op: 'minimize',
     variable: unknown,
     gives,
-    args: [objective],
+    args: [(operator === 'min' && asMean(objective)) || objective],
     type: gives === 'point' ? type : SCALAR,
     span,
   };

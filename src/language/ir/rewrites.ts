@@ -180,6 +180,10 @@ export function bestLossOf({ variable, args: [sum], gives }: ExprOf<'minimize'>)
   return isLoss ? sum : undefined;
 }
 
+/** The best decision in hindsight is a feasible one. Any other minimum is over the whole space. */
+export const isOverFeasibleSet = ({ gives, args: [objective] }: ExprOf<'minimize'>): boolean =>
+  gives === 'value' && contains(objective, (part) => part.op === 'oracle' && part.of?.role === 'loss');
+
 /** `any v: |v - center| <= radius`. Without a center, the ball lies around 0. */
 export interface Ball {
   readonly target: Reference;

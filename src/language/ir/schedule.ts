@@ -126,16 +126,18 @@ export function windowConditions(expr: Expr): Expr[] {
 
 /** Writes a point `1/T*sum_{t<T} x_t` as a mean. Before the horizon, its weights would not add up to 1. */
 const withMeanPoints = (expr: Expr): Expr =>
-  rewrite(expr, (part) => {
-    if (part.type.kind !== 'vector') return undefined;
-    const [a, b] = part.args;
-    const isScaled = isApply(part, 'multiply') && isApply(a, 'divide', 'divideOrZero') && isLiteral(a.args[0], 1);
-    const [sum, count] = isScaled ? [b, a.args[1]] : isApply(part, 'divide', 'divideOrZero') ? [a, b] : [];
-    if (sum?.op !== 'reduce' || sum.by !== 'sum') return undefined;
-    const first = constantIndex(sum.args[0]);
-    const isMean = first !== undefined && isSame(plus(sum.args[1], 1 - first), foldOffsets(count!));
-    return isMean ? { ...sum, by: 'mean', span: part.span } : undefined;
-  });
+  rewrite(expr, (part) => (part.type.kind === 'vector' ? asMean(part) : undefined));
+
+/** Recognizes a sum that is divided by its number of terms. */
+export function asMean(part: Expr): Expr | undefined {
+  const [a, b] = part.args;
+  const isScaled = isApply(part, 'multiply') && isApply(a, 'divide', 'divideOrZero') && isLiteral(a.args[0], 1);
+  const [sum, count] = isScaled ? [b, a.args[1]] : isApply(part, 'divide', 'divideOrZero') ? [a, b] : [];
+  if (sum?.op !== 'reduce' || sum.by !== 'sum') return undefined;
+  const first = constantIndex(sum.args[0]);
+  const isMean = first !== undefined && isSame(plus(sum.args[1], 1 - first), foldOffsets(count!));
+  return isMean ? { ...sum, by: 'mean', span: part.span } : undefined;
+}
 
 /** Replaces the horizon by the counter in iterations and in the limits of sums. */
 const atCounter = (expr: Expr): Expr =>

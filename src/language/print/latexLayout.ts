@@ -80,7 +80,10 @@ export function nameLatex(name: string, subscripts: readonly string[] = []): str
   const [, base, suffixes, digits, primes] =
     /^([A-Za-z][a-z]*?|[A-Za-z]+?)((?:[A-Z][a-z]+)*)(\d*)('*)$/.exec(name) ?? [];
   if (base !== undefined && isSingleSymbol(base)) {
-    const labels = suffixes.match(/[A-Z][a-z]+/g)?.map((word) => `\\mathrm{${word.toLowerCase()}}`) ?? [];
+    const labels =
+      suffixes
+        .match(/[A-Z][a-z]+/g)
+        ?.map((word) => ownValue(SPECIAL_NAMES, word) ?? `\\mathrm{${word.toLowerCase()}}`) ?? [];
     return complete(symbol(base) + primes, ...labels, digits);
   }
   const [, word, number] = /^(.*?)(\d*)$/.exec(name)!;
@@ -254,7 +257,6 @@ const FUNCTION_NAMES: Readonly<Record<string, string>> = {
   log2: '\\log_2',
   nu2: '\\nu_2',
   acos: '\\arccos',
-  expm: '\\exp',
 };
 
 /** Typesets a call of any function by its name. */
@@ -278,8 +280,6 @@ export function builtInCall(name: string, args: readonly Fragment[]): Fragment {
       return raised(a, '2');
     case 'transpose':
       return raised(a, '\\top');
-    case 'pinv':
-      return raised(a, '+');
     case 'floor':
     case 'ceil':
       return atom(fenced(`\\l${name}`, all, `\\r${name}`));

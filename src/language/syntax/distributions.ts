@@ -2,7 +2,7 @@
 
 import { bareName, type DistributionNode, type Node } from './ast.js';
 import type { ExpressionParser } from './parser.js';
-import { parseArguments, parseSet, parseSizes, rangeEnd } from './sets.js';
+import { parseArguments, parseInterval, parseSizes, rangeEnd } from './sets.js';
 import { fail } from './source.js';
 
 /** Names of the uniform distribution on a set. */
@@ -51,7 +51,7 @@ function uniformOn(parser: ExpressionParser): Support {
   );
   if (isRangeInParentheses && tokens.take('(')) return tokens.enclosed(')', () => uniformOn(parser));
   if (tokens.is('(') || tokens.is('[')) {
-    const set = parseSet(parser)!;
+    const set = parseInterval(parser);
     if (set.kind === 'interval') return { kind: 'named', name: 'uniform', args: [set.lower.value, set.upper.value] };
     return set.kind === 'integers' && set.last ? { ...set, last: set.last } : reject(parser);
   }

@@ -23,7 +23,7 @@ const SETS_OF_LISTS = ['subset', 'permutation'];
 /** Returns undefined if what follows is an expression, as in `g ∈ ∂f(x)` and `x ∈ argmin_u f(u)`. */
 export function parseSet(parser: ExpressionParser): SetNode | undefined {
   const { tokens } = parser;
-  if (tokens.is('(') || tokens.is('[') || tokens.is(']')) return parseInterval(parser);
+  if (tokens.is('(') || tokens.is('[') || tokens.is(']')) return withDimension(parser, parseInterval(parser));
   if (tokens.take('{')) return tokens.enclosed('}', () => parseIntegers(parser));
   if (tokens.peek()?.is === 'number') return parseIntegers(parser);
   if (tokens.take('dom')) {
@@ -119,7 +119,21 @@ function parseScript(parser: ExpressionParser): Node[] {
   });
 }
 
-function parseInterval(parser: ExpressionParser): SetNode {
+/** Parses the power of `(0, ∞)^d`, if there is one. */
+function withDimension(parser: ExpressionParser, set: SetNode): SetNode {
+  if (set.kind !== 'interval' || !parser.tokens.is('^')) return set;
+  const { value: first, isStrict } = set.lower;
+  if (first.kind !== 'number' || Number(first.digits) !== 0 || bareName(set.upper.value) !== 'Infinity')
+    fail(
+      first.span,
+      'only (0, ∞) and [0, ∞) can have a dimension here',
+      'Write a ∈ ℝ^d, and limit its entries, as in 0 <= a_i <= 1.',
+    );
+  return { kind: 'named', name: isStrict ? 'PositiveReals' : 'NonNegativeReals', sizes: parseSizes(parser) };
+}
+
+/** Parses `(a, b]` or `[n]`, without a power. */
+export function parseInterval(parser: ExpressionParser): SetNode {
   const { tokens } = parser;
   const opening = tokens.next();
   const first = parser.sum();
@@ -129,19 +143,6 @@ function parseInterval(parser: ExpressionParser): SetNode {
   tokens.take('+');
   const last = tokens.inInterval(() => parser.sum());
   const closing = [']', ')', '['].find((sign) => tokens.take(sign)) ?? tokens.unexpected('the end of the interval');
-  if (tokens.is('^')) {
-    if (first.kind !== 'number' || Number(first.digits) !== 0 || bareName(last) !== 'Infinity')
-      fail(
-        first.span,
-        'only (0, ∞) and [0, ∞) can have a dimension here',
-        'Write a ∈ ℝ^d, and limit its entries, as in 0 <= a_i <= 1.',
-      );
-    return {
-      kind: 'named',
-      name: opening.text === '[' ? 'NonNegativeReals' : 'PositiveReals',
-      sizes: parseSizes(parser),
-    };
-  }
   return {
     kind: 'interval',
     lower: { value: first, isStrict: opening.text !== '[' },

@@ -15,6 +15,7 @@
 
 import type { CheckedClaim } from '../../language/check/claim.js';
 import type { Expr, Reference, Statement } from '../../language/ir/nodes.js';
+import type { Method } from './method.js';
 
 /** `text` is the part in the formula language. It has the names that tell the symbols of a theorem apart. */
 export type Part = { readonly text: string } & (MethodPart | HypothesisPart | DefinitionPart | ClaimPart | Remark);
@@ -27,9 +28,10 @@ type MethodPart =
   /** A method in code has no tree, but only the pseudocode of its author. That calls each parameter `written`. */
   | {
       readonly kind: 'code';
+      readonly method: Method;
       readonly title: string;
       readonly latex?: string;
-      readonly parameters: readonly { readonly written: string; readonly use: Expr }[];
+      readonly parameters: readonly { readonly key: string; readonly written: string; readonly use: Expr }[];
     }
   /** The derivatives of the variables with respect to time. */
   | { readonly kind: 'flow'; readonly equations: readonly Equality[] }
@@ -155,7 +157,10 @@ export function mapFormulas(part: Part, change: Transform): Part {
     case 'conditioning':
       return { ...part, states: part.states.map(change) };
     case 'code':
-      return { ...part, parameters: part.parameters.map(({ written, use }) => ({ written, use: change(use) })) };
+      return {
+        ...part,
+        parameters: part.parameters.map((parameter) => ({ ...parameter, use: change(parameter.use) })),
+      };
     case 'counter':
     case 'points':
     case 'training':

@@ -3,6 +3,7 @@
 import { ownValue } from '../../common/records.js';
 import { COUNTER, HORIZON } from '../../language/ir/build.js';
 import type { Expr, Query, Variable } from '../../language/ir/nodes.js';
+import { matrixFunctions } from '../../language/ir/primitives.js';
 import { standardSymbol } from '../../language/ir/symbolTable.js';
 import { contains, isApply, isEvent, isScalar, references, sizesOf } from '../../language/ir/traverse.js';
 import { nameLatex } from '../../language/print/latexLayout.js';
@@ -69,8 +70,16 @@ export function glossaryOf(theorem: Theorem, parts: readonly Part[], symbols: Sy
     entriesOf(variable).map((entry) => ({ ...entry, name: variable.name })),
   );
   const usedText = introduction + entries.map(({ latex }) => latex).join();
-  return [...entries, ...oracleEntries(parts, symbols, introduction, usedText)];
+  return [...entries, ...oracleEntries(parts, symbols, introduction, usedText), ...functionEntries(parts)];
 }
+
+/** Papers write these in several ways, such as A^+ and exp(A), which have other meanings here. */
+const EXPLAINED_FUNCTIONS = ['pinv', 'expm'] as const;
+
+const functionEntries = (parts: readonly Part[]): Entry[] =>
+  EXPLAINED_FUNCTIONS.filter((name) =>
+    parts.flatMap(formulasOf).some((formula) => contains(formula, (part) => isApply(part, name))),
+  ).map((name) => ({ latex: `\\operatorname{${name}}`, description: matrixFunctions[name].means }));
 
 function standardDescription({ measures }: Theorem, { symbol }: Variable): string {
   const measure = measures.find((candidate) => candidate.symbol === symbol);

@@ -39,6 +39,7 @@ import {
 } from './initialParameters.js';
 import { meanOfCopies } from './meanOfCopies.js';
 import { namePlaceholders } from './placeholders.js';
+import { withSizedFamilies } from './sizedFamilies.js';
 
 /** An update rule, with all nodes of its right sides. */
 export interface Lines extends RuleNode {
@@ -146,10 +147,11 @@ export function parseTrees(spec: TheoremSpec<Rules>, assumed: readonly Source[],
       quantified: relation.quantified?.map((name) => comparators.get(name) ?? name),
     }));
   const names = [...comparators.values()];
+  const entries = spec.method || spec.assumes ? listed : withSizedFamilies(listed, claimTrees.flatMap(claimNodes));
   return {
     lines: withCalledFunctions(withLines(names.map(arbitraryStart), { ...rule, statements }), listed.flat()),
     parameters,
-    listed: withValuesAsConditions(listed.flatMap(resolveEntry)),
+    listed: withValuesAsConditions(entries.flatMap(resolveEntry)),
     definitions,
     claims: claimSpecsOf(spec).map(([name, claim], i) => ({
       name,

@@ -62,11 +62,12 @@ export function codePart(method: Method): PartOf<'code'> {
   const names = Object.keys(external ? {} : method.parameters).filter((name) => name !== 'k' && name !== 'T');
   const parameters = names.map((name) => {
     const use = parameterUse(method, name);
-    return { written: nameLatex(use.variable.name), use };
+    return { key: name, written: nameLatex(use.variable.name), use };
   });
   return {
     kind: 'code',
     text: `${PHRASES.code}${JSON.stringify(title)}`,
+    method,
     title,
     latex: external ? undefined : latex,
     parameters,

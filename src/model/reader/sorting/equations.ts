@@ -58,6 +58,7 @@ import {
   statementOf,
 } from '../formulas/relations.js';
 import { checkNumbers, excerpt, printed, symbolOf, symbolsIn } from '../formulas/scalars.js';
+import { numberedTerm } from '../methodLines/initialParameters.js';
 import { type BackwardRecurrence, backwardRecurrences, expectNoLastTerm } from './backwardRecurrences.js';
 
 export interface RelationSetting {
@@ -332,11 +333,28 @@ export class Equations {
         if (isRecurrence) needed.add(name);
         if (!needed.has(name)) continue;
         for (const { head } of usesOf(candidate)) needed.add(head.name);
-        if (isRecurrence || candidate.kind === 'draw' || timed.some(({ head }) => ofRun.has(head.name)))
-          ofRun.add(name);
+        const isOfRun =
+          candidate.kind === 'draw' ||
+          timed.some(({ head }) => ofRun.has(head.name)) ||
+          this.readsStart(candidate.right);
+        if (isRecurrence || isOfRun) ofRun.add(name);
       }
     }
     return candidates.filter(({ left }) => ofRun.has(headOf(left)!));
+  }
+
+  /**
+   * Tests for |x_0| or |∇f(x_0)|. Before the run, only the differences |x_0 - x*| and f(x_0) - f* are known, and the
+   * initial point of the author's own function.
+   */
+  private readsStart(node: Node): boolean {
+    const { variables, hasOptimum } = this.setting;
+    if (!hasOptimum) return false;
+    if (node.kind === 'bars') {
+      const [operand] = node.operand.kind === 'derivative' ? node.operand.args : [node.operand];
+      if (variables.has(numberedTerm(operand)?.name ?? '')) return true;
+    }
+    return childNodes(node).some((child) => this.readsStart(child));
   }
 
   /** Returns the name that an equation defines, and its key in `where`. */

@@ -84,7 +84,7 @@ export function withTrainingSet(theorem: Theorem, at: FieldName): Theorem {
     reject(
       at('method'),
       `m counts the examples of each worker, and is also a parameter of ${method.title}`,
-      "Give that parameter a value, as in { m: 'H' }.",
+      "Give that parameter a value, as in matcha(m = H), or in a file matcha({ m: 'H' }).",
     );
 
   const least = leastSize(theorem);
