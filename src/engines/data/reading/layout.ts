@@ -86,8 +86,9 @@ function split(text: string, delimiter: Delimiter) {
   const counts = new Map<number, number>();
   for (const { cells, isComment } of lines)
     if (!isComment) counts.set(cells.length, (counts.get(cells.length) ?? 0) + 1);
-  const [width, count] = [...counts].sort((a, b) => b[1] - a[1] || b[0] - a[0])[0] ?? [0, 0];
-  return { delimiter, lines, width, count: width > 1 ? count : 0 };
+  const commonestFirst = [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)! || b - a);
+  const width = commonestFirst.at(0) ?? 0;
+  return { delimiter, lines, width, count: width > 1 ? counts.get(width)! : 0 };
 }
 
 /** Spaces also occur inside cells, so they are the delimiter only if nothing else is. */

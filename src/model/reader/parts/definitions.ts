@@ -80,7 +80,8 @@ export function withoutUnusedDefinitions(parts: readonly Part[]): Part[] {
 function partsAsWritten(run: Run, { context: { definition, functions }, withNames }: PartsPrinter): Part[] {
   return Object.entries(definition.where ?? {}).flatMap(([key, { kind, text }]): Part[] => {
     if (kind === 'recurrence') {
-      const [of, lines] = [...run.sequences].find(([{ name }]) => name === key)!;
+      const of = [...run.sequences.keys()].find(({ name }) => name === key)!;
+      const lines = run.sequences.get(of)!;
       const equations = recurrenceEquations(of, checkSequence(of, lines, run.scope, withNames));
       return [{ kind: 'definition', text: `${key}: ${text.replaceAll(';', ',')}`, name: key, equations }];
     }

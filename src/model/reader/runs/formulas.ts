@@ -218,8 +218,9 @@ export function recurrenceOf(run: Run, measure: Variable): CheckedSequence | und
 function sequenceTerms(run: Run, formulas: () => TheoremSubject): (use: Reference) => Expr | undefined {
   const started = new Set<Variable>();
   function recursionOf(symbol: string): Recursion | undefined {
-    const [of, lines] = [...run.sequences].find(([other]) => other.symbol === symbol) ?? [];
-    if (!of || !lines) return undefined;
+    const of = [...run.sequences.keys()].find((other) => other.symbol === symbol);
+    if (!of) return undefined;
+    const lines = run.sequences.get(of)!;
     if (started.has(of))
       fail(
         lines.span,
