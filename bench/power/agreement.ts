@@ -1,10 +1,16 @@
-/** Compares the verdicts of `check`, `property` and a solver: `npm run bench -- agreement [NAME...]`. */
+/**
+ * Compares the verdicts of `check`, `property` and a solver:
+ * `npm run bench -- agreement [development | independent] [false | true] [NAME...]`.
+ */
 
 import * as fc from 'fast-check';
 import { property } from '../../src/fast-check.js';
 import { check, type Solver, type Theorem, theorem } from '../../src/index.js';
 import { table } from '../shared/table.js';
-import { type AgreementCase, FALSE_CLAIMS, TRUE_CLAIMS } from './agreementSet.js';
+import { INDEPENDENT_CLAIMS } from './agreementIndependentSet.js';
+import type { AgreementCase } from './agreementMethods.js';
+import { DEVELOPMENT_CLAIMS } from './agreementSet.js';
+import { selection } from './selection.js';
 
 const stated = ({ assumes, parameters, claim }: AgreementCase, method: string | Solver): Theorem =>
   theorem({ assumes, parameters, claim, method } as never);
@@ -27,14 +33,17 @@ function timed(verdictOf: () => string): string {
   return `${verdict} (${((user + system) / 1e6).toFixed(1)} s)`;
 }
 
-const names = process.argv.slice(2);
-const rows = Object.entries({ false: FALSE_CLAIMS, true: TRUE_CLAIMS }).flatMap(([truth, claims]) =>
-  Object.entries(claims)
-    .filter(([id]) => names.length === 0 || names.includes(id) || names.includes(truth))
-    .map(([id, entry]) => {
-      const row = [id, truth, ...Object.values(INTERFACES).map((verdictOf) => timed(() => verdictOf(entry)))];
-      console.error(row.join('  '));
-      return row;
-    }),
+const SETS = { development: DEVELOPMENT_CLAIMS, independent: INDEPENDENT_CLAIMS };
+const { sets, kinds, includes } = selection(process.argv.slice(2), ['false', 'true']);
+const rows = sets.flatMap((set) =>
+  kinds.flatMap((truth) =>
+    Object.entries(SETS[set][truth])
+      .filter(([id]) => includes(id))
+      .map(([id, entry]) => {
+        const row = [set, id, truth, ...Object.values(INTERFACES).map((verdictOf) => timed(() => verdictOf(entry)))];
+        console.error(row.join('  '));
+        return row;
+      }),
+  ),
 );
-console.log(table(['claim', 'truth', ...Object.keys(INTERFACES)], rows));
+console.log(table(['set', 'claim', 'truth', ...Object.keys(INTERFACES)], rows));

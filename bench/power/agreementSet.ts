@@ -1,79 +1,36 @@
 /**
- * Claims whose method is both an update rule and a solver. They were written before any was run, and their truths are
- * derived (model-labelled).
+ * The development set: claims whose method is both an update rule and a solver. They are model-labelled, and were seen
+ * while the search was developed.
  */
 
-import type { Solver } from '../../src/index.js';
+import {
+  type AgreementSet,
+  accelerated,
+  BEST_GD,
+  CONVEX,
+  descent,
+  FISTA,
+  GD,
+  heavyBall,
+  LIPSCHITZ,
+  NESTEROV,
+  noisy,
+  PL,
+  POLYAK,
+  SGD,
+  SMOOTH,
+  STRONG,
+  SUBGRADIENT,
+} from './agreementMethods.js';
 
-type Symbols = Readonly<Record<string, number>>;
-type Coefficient = (symbols: Symbols, k: number) => number;
-
-export interface AgreementCase {
-  readonly assumes: readonly string[];
-  readonly parameters?: Readonly<Record<string, string>>;
-  readonly rule: string;
-  readonly solver: Solver;
-  readonly claim: string;
-}
-
-const CONVEX = { assumes: ['convex', 'smooth(L)', 'minimizer'] };
-const STRONG = { assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'] };
-const PL = { assumes: ['pl(mu)', 'smooth(L)', 'minimizer'] };
-const SMOOTH = { assumes: ['smooth(L)', 'bounded-below'] };
-const LIPSCHITZ = { assumes: ['convex', 'lipschitz(G)', 'minimizer'] };
-const noisy = ({ assumes }: typeof CONVEX) => ({ assumes: [...assumes, 'unbiased', 'bounded-variance(sigma2)'] });
-
-const heavyBall = (step: Coefficient, momentum: Coefficient = () => 0, decay = 0): Solver =>
-  function* (gradient, x, steps, symbols) {
-    for (let k = 0, previous = x; k < steps; k++) {
-      const eta = step(symbols as Symbols, k);
-      const beta = momentum(symbols as Symbols, k);
-      const next = gradient(x).map((g, j) => (1 - decay) * x[j] - eta * g + beta * (x[j] - previous[j]));
-      previous = x;
-      yield (x = next);
-    }
-  };
-
-const nesterov = (momentum: Coefficient): Solver =>
-  function* (gradient, x, steps, symbols) {
-    for (let k = 0, y = x; k < steps; k++) {
-      const beta = momentum(symbols as Symbols, k);
-      const next = gradient(y).map((g, j) => y[j] - g / symbols.L);
-      y = next.map((entry, j) => entry + beta * (entry - x[j]));
-      yield (x = next);
-    }
-  };
-
-const descent = (formula: string, step: Coefficient, oracle = 'grad f') => ({
-  rule: `x+ = x - (${formula})*${oracle}(x)`,
-  solver: heavyBall(step),
-});
-const accelerated = (formula: string, momentum: Coefficient) => ({
-  rule: `x+ = y - grad f(y)/L; y+ = x+ + (${formula})*(x+ - x)`,
-  solver: nesterov(momentum),
-});
-const contraction = ({ L, mu }: Symbols): number => (L ** 0.5 - mu ** 0.5) / (L ** 0.5 + mu ** 0.5);
-const CONTRACTION = '(sqrt(L) - sqrt(mu))/(sqrt(L) + sqrt(mu))';
-
-const GD = descent('1/L', ({ L }) => 1 / L);
-const BEST_GD = descent('2/(L + mu)', ({ L, mu }) => 2 / (L + mu));
-const SUBGRADIENT = descent('D/(G*sqrt(k + 1))', ({ D, G }, k) => D / (G * Math.sqrt(k + 1)));
-const SGD = { ...descent('eta', ({ eta }) => eta, 'g'), parameters: { eta: '(0, 1/L]' } };
-const FISTA = accelerated('k/(k + 3)', (_, k) => k / (k + 3));
-const NESTEROV = accelerated(CONTRACTION, contraction);
-
-export const FALSE_CLAIMS: Readonly<Record<string, AgreementCase>> = {
+const FALSE_CLAIMS: AgreementSet['false'] = {
   'gd-offset': { ...CONVEX, ...GD, claim: 'gap <= L*D^2/(4*k + 3) when k >= 1' },
   'gd-gradient-exponent': { ...CONVEX, ...GD, claim: 'gradSquared <= 4*L^2*D^2/(k + 1)^2.5' },
   'best-step-rate': { ...STRONG, ...BEST_GD, claim: 'distSquared <= 500*((L - mu)/(L + mu))^(3*k)*D^2 when mu < L' },
   'pl-rate': { ...PL, ...GD, claim: 'gap <= 100*Delta*(1 - 2*mu/L)^(2*k) when 4*mu <= L' },
   'heavy-ball-cycle': {
     ...STRONG,
-    rule: `x+ = x - 4/(sqrt(L) + sqrt(mu))^2*grad f(x) + (${CONTRACTION})^2*(x - x-)`,
-    solver: heavyBall(
-      ({ L, mu }) => 4 / (L ** 0.5 + mu ** 0.5) ** 2,
-      (symbols) => contraction(symbols) ** 2,
-    ),
+    ...POLYAK,
     claim: 'distSquared <= 1e4*D^2*(1 - sqrt(mu/L))^k',
   },
   'nesterov-linear-rate': { ...STRONG, ...NESTEROV, claim: 'gap <= 50*L*D^2*(1 - sqrt(mu/L))^(3*k)' },
@@ -119,7 +76,7 @@ export const FALSE_CLAIMS: Readonly<Record<string, AgreementCase>> = {
   'mu-for-L': { ...STRONG, ...GD, claim: 'gradSquared <= 20*mu*Delta when k >= 1' },
 };
 
-export const TRUE_CLAIMS: Readonly<Record<string, AgreementCase>> = {
+const TRUE_CLAIMS: AgreementSet['true'] = {
   'gd-tight': { ...CONVEX, ...GD, claim: 'gap <= L*D^2/(4*k + 2)' },
   'best-step': { ...STRONG, ...BEST_GD, claim: 'distSquared <= ((L - mu)/(L + mu))^(2*k)*D^2' },
   pl: { ...PL, ...GD, claim: 'gap <= Delta*(1 - mu/L)^k' },
@@ -135,3 +92,5 @@ export const TRUE_CLAIMS: Readonly<Record<string, AgreementCase>> = {
   subgradient: { ...LIPSCHITZ, ...SUBGRADIENT, claim: 'bestGap <= G*D*(2 + log(k))/(2*sqrt(k)) when k >= 1' },
   'gd-gradient': { ...CONVEX, ...GD, claim: 'gradSquared <= L^2*D^2/(k + 1)^2' },
 };
+
+export const DEVELOPMENT_CLAIMS: AgreementSet = { false: FALSE_CLAIMS, true: TRUE_CLAIMS };

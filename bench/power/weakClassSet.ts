@@ -1,26 +1,14 @@
 /**
- * Twenty false claims in classes with few scenarios, each with its repair. They were derived by hand before any was
- * run, and are model-labelled.
+ * The development set: twenty false claims in classes with few scenarios, each with its repair. They are
+ * model-labelled, and were seen while the search was developed.
  */
 
-interface Pair {
-  readonly name: string;
-  readonly assumes: readonly string[];
-  readonly method?: string;
-  readonly where?: readonly string[];
-  /** The claim, or the method, has `#` where the two differ. */
-  readonly claim: string;
-  readonly wrong: string;
-  readonly right: string;
-}
+import { hoelder, type Pair, SGD, STEP } from './weakClassPair.js';
 
-const STEP = 'x+ = x - ∇f(x)/L';
-const SGD = 'x_{k+1} = x_k - eta*g(x_k)';
-const hoelder = (exponent: string): string => `|∇f(x) - ∇f(y)| <= L*|x - y|^(${exponent})`;
 const MONOTONE = '<∇f(x+) - ∇f(x), x+ - x>';
 
 // biome-ignore format: a table
-export const WEAK_CLASS_PAIRS: readonly Pair[] = [
+export const DEVELOPMENT_PAIRS: readonly Pair[] = [
   { name: 'weakly-convex-monotone', assumes: ['weakly-convex(rho)'], claim: `${MONOTONE} >= -#*rho*|x+ - x|^2`, wrong: '0.8', right: '1' },
   { name: 'weakly-convex-step', assumes: ['weakly-convex(rho)', 'lipschitz(G)', 'minimizer'], claim: '|x+ - x*|^2 + 2*eta*gap <= (1 + #*eta*rho)*|x - x*|^2 + eta^2*G^2', wrong: '0.7', right: '1' },
   { name: 'quasar-step', assumes: ['quasar-convex(gamma)', 'smooth(L)'], method: STEP, claim: '|x+ - x*|^2 + #*gamma/L*gap <= |x - x*|^2 + |∇f(x)|^2/L^2', wrong: '2.4', right: '2' },
@@ -42,9 +30,3 @@ export const WEAK_CLASS_PAIRS: readonly Pair[] = [
   { name: 'expected-smoothness', assumes: ['finite-sum(n)', 'expected-smoothness(L)', 'variance-at-minimizer(s)'], claim: 'mean_i |∇f_i(x)|^2 <= #*(2*L*gap + s)', wrong: '1.5', right: '2' },
   { name: 'star-convex', assumes: ['lipschitz(G)', '<∇f(x), x - x*> >= f(x) - f*'], claim: '# >= 0', wrong: MONOTONE, right: '|x - x*|^2 - 2*eta*gap + eta^2*G^2 - |x+ - x*|^2' },
 ];
-
-/** Returns the false or the true claim of a pair. The default method is gradient descent with any step size. */
-export function statementOf(pair: Pair, which: 'wrong' | 'right'): object {
-  const { assumes, claim, method = 'x+ = x - eta*∇f(x)', where = pair.method ? [] : ['eta > 0'] } = pair;
-  return { assumes, where, method: method.replace('#', pair[which]), claim: claim.replace('#', pair[which]) };
-}
