@@ -1,5 +1,16 @@
 import { scenario } from 'boundlab/define';
-import { filter, list, positive, real, record, safelyAbove, safelyBelow, separable } from 'boundlab/functions';
+import {
+  filter,
+  generic,
+  list,
+  positive,
+  real,
+  record,
+  type Scalar,
+  safelyAbove,
+  safelyBelow,
+  separable,
+} from 'boundlab/functions';
 import { absolutePower, powerFlow, separableFlow } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
@@ -39,4 +50,39 @@ export const flatBottom = scenario({
       },
     };
   },
+});
+
+/**
+ * The same valley in one variable, with straight walls beyond |x| = 1. So it is smooth, and gradient descent is as slow
+ * on it as its Kurdyka-Lojasiewicz exponent allows.
+ * @experimental
+ */
+export const walledValley = scenario({
+  title: 'A valley with a flat bottom and straight walls',
+  formula: 'f(x) = weight*(min(|x|, 1)^power + power*max(|x| - 1, 0))',
+  satisfies: ['convex', 'smooth(L)', 'minimizer', 'kl(theta, g)'],
+  onlyFor: [['kl']],
+  instance: record({ power: real(2.1, 8), weight: positive(0.1, 10), start: positive(0.1, 1) }),
+
+  build: ({ power, weight, start }) => ({
+    dim: 1,
+    start: [start],
+    minimizer: [0],
+    minimum: 0,
+    objective: generic(1, (A) => {
+      const { value, slope } = absolutePower(power).inArithmetic(A);
+      const inside = (x: Scalar): Scalar => (A.compare(A.abs(x), A.of(1)) > 0 ? A.of(A.compare(x, A.of(0))) : x);
+      return {
+        value: ([x]) => A.mul(A.of(weight), A.add(value(inside(x)), A.mul(slope(inside(x)), A.sub(x, inside(x))))),
+        gradient([x], out) {
+          out[0] = A.mul(A.of(weight), slope(inside(x)));
+        },
+      };
+    }),
+    constants: {
+      L: safelyAbove(power * (power - 1) * weight),
+      theta: 1 - 1 / power,
+      g: safelyBelow(power * weight * pow(start, power - 1)),
+    },
+  }),
 });

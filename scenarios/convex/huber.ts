@@ -13,7 +13,16 @@ import { HUBER } from '../shared/formulas.js';
 export const huber = scenario({
   title: 'Huber function of one variable',
   formula: `f(x) = L*huber(x, kink), ${HUBER}`,
-  satisfies: ['convex', 'smooth(L)', 'lipschitz(G)', 'minimizer', 'quadratic-growth(mu)', 'flowing', 'nonnegative'],
+  satisfies: [
+    'convex',
+    'smooth(L)',
+    'lipschitz(G)',
+    'minimizer',
+    'nearest-minimizer',
+    'quadratic-growth(mu)',
+    'flowing',
+    'nonnegative',
+  ],
   instance: record({ L: positive(0.1, 10), kink: positive(1e-4, 10), start: real(-10, 10) }),
 
   build({ L, kink, start }) {

@@ -1,6 +1,7 @@
 /** The function `weight*|x|^(1 + nu)/(1 + nu)`, whose gradient is Hölder continuous. */
 
 import { generic, list, type Objective, positive, real, record, type Scalar, safelyAbove } from 'boundlab/functions';
+import { pow } from 'boundlab/math';
 
 interface RadialPower {
   readonly dim: number;
@@ -24,7 +25,7 @@ export function radialPower(weight: number, nu: number, start: readonly number[]
       },
     };
   });
-  return { dim: start.length, start, objective, constants: { L: safelyAbove(Math.abs(weight) * 2 ** (1 - nu)), nu } };
+  return { dim: start.length, start, objective, constants: { L: safelyAbove(Math.abs(weight) * pow(2, 1 - nu)), nu } };
 }
 
 export const radialInstance = record(

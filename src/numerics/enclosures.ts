@@ -87,6 +87,10 @@ const mul = (a: Enclosure, b: Enclosure): Enclosure =>
   );
 const integerPower = (a: Enclosure, n: number): Enclosure => (n === 0 ? ONE : mul(a, integerPower(a, n - 1)));
 
+const isWide = ({ coefficient: c }: Term): boolean => !isExact(c) && c[0] > 0 && c[1] > 2 * c[0];
+const hasBothSigns = (a: Enclosure): boolean =>
+  a.some(({ coefficient }) => rangeOf(coefficient)[0] < 0) && a.some(({ coefficient }) => rangeOf(coefficient)[1] > 0);
+
 /** The variables s and t. */
 export const VARIABLES: readonly Enclosure[] = [[{ ...ONE[0], powers: [1, 0] }], [{ ...ONE[0], powers: [0, 1] }]];
 
@@ -117,7 +121,6 @@ export class Enclosures implements Arithmetic<Enclosure> {
   readonly of = of;
   readonly add = add;
   readonly sub = sub;
-  readonly mul = mul;
   readonly neg = neg;
   readonly toNumber = undecided;
   readonly sin = undecided;
@@ -127,6 +130,16 @@ export class Enclosures implements Arithmetic<Enclosure> {
   readonly literal = (digits: string): Enclosure => fraction(Q.decimal(digits));
   readonly sqrt = (a: Enclosure): Enclosure => this.pow(a, of(0.5));
   readonly exp = (a: Enclosure): Enclosure => single(R.exp(this.values(a)));
+
+  /** Multiplied out, [1, 100]*(2 - s) could be negative. So a wide range meets a difference as a single term. */
+  readonly mul = (a: Enclosure, b: Enclosure): Enclosure => {
+    const nextTo = (factor: Enclosure, other: Enclosure): Enclosure => {
+      if (!other.some(isWide) || !hasBothSigns(factor)) return factor;
+      const { powers, range } = this.factored(factor);
+      return single(range, powers);
+    };
+    return mul(nextTo(a, b), nextTo(b, a));
+  };
 
   log(a: Enclosure): Enclosure {
     const values = this.values(a);

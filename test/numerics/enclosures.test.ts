@@ -12,6 +12,13 @@ it('decides an inequality whose sides vanish together', () => {
   expect(A.signs(slack(1.99))[0]).toBeLessThan(0);
 });
 
+it('keeps the sign of a difference that is multiplied by an unbounded exponential', () => {
+  const A = new Enclosures([false, true]);
+  const product = A.mul(A.exp(t), A.sub(A.of(2), s));
+  expect(A.signs(A.sub(product, A.of(2.7)))[0]).toBeGreaterThan(0);
+  expect(A.signs(A.sub(product, A.of(2.8)))[0]).toBeLessThan(0);
+});
+
 it('compares powers at 0 and at infinity', () => {
   const lowest = (isLarge: boolean) => {
     const A = new Enclosures([isLarge, false]);

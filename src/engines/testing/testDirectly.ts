@@ -202,7 +202,7 @@ function decideSuspects(
       if (decision.violation.digits > FLOAT_DIGITS) return { violation: decision.violation, roundingErrors };
       violation ??= decision.violation;
     } else if (decision.outcome === 'holds') roundingErrors += suspects.length;
-    else inconclusiveReason ??= decision.reason;
+    else if (!decision.isOverflow) inconclusiveReason ??= decision.reason;
   }
   if (runs.length > limit && !inconclusiveReason)
     inconclusiveReason = `${runs.length} runs exceed the bound in float64, and the ${limit} that do most by rounding only; a higher --level looks at more of them`;

@@ -25,6 +25,16 @@ describe('(L0, L1)-smoothness', () => {
     expect(explainVerdict(verdict)).toMatch(/^HOLDS.*in no known smaller class than generalized-smooth/s);
   });
 
+  it('passes a true claim although both sides overflow in every arithmetic', { tags: 'release' }, () => {
+    const subject = theorem({
+      assumes: ['(L0, L1)-smooth', 'bounded-below'],
+      method: 'x+ = x - eta*∇f(x)',
+      where: ['eta > 0'],
+      claim: '|∇f(x)|^2 <= 8*(L0 + 4*L1^2*gap)*gap',
+    });
+    expect(check(subject).verdict).toBe('holds');
+  });
+
   it('gets half of the draws of property and problems', () => {
     const options = { seed: 1, numRuns: 200 };
     const drawn = fc.sample(problems(['generalized-smooth(L0, L1)']), options);
@@ -33,6 +43,27 @@ describe('(L0, L1)-smoothness', () => {
     const names = fc.sample(property(subject), options).map(([{ instance }]) => instance.objective!.scenario);
     expect(names.filter((name) => name.includes('hyperbolic')).length).toBeGreaterThan(70);
   });
+});
+
+it('refutes too fast a rate for smooth functions with a Kurdyka-Lojasiewicz exponent', () => {
+  const verdictFor = (numerator) =>
+    quickly({
+      assumes: ['kl(theta, G)', 'smooth(L)'],
+      method: 'x+ = x - ∇f(x)/L',
+      where: ['1/2 < theta < 1'],
+      claim: `gap <= Delta*(1 + (2*theta - 1)*G^2*k/(2*L*Delta))^(-${numerator}/(2*theta - 1)) when Delta > 0`,
+    }).verdict;
+  expect([verdictFor('2*theta'), verdictFor('1')]).toEqual(['violated', 'holds']);
+});
+
+it('tests quadratic growth with the nearest minimizer on functions that are not PL', () => {
+  const verdictFor = (factor) =>
+    quickly({
+      assumes: ['convex', 'smooth(L)', 'quadratic-growth(mu)', 'nearest-minimizer'],
+      method: 'x+ = x - ∇f(x)/L',
+      claim: `|x_1 - x*|^2 <= ${factor}*D^2`,
+    }).verdict;
+  expect([verdictFor('(1 - mu/L)^2'), verdictFor('1/(1 + mu/L)')]).toEqual(['violated', 'holds']);
 });
 
 describe('bounded gradients on a set', () => {

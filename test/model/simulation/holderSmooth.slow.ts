@@ -24,6 +24,11 @@ describe('Hölder smoothness with a symbolic exponent', () => {
     expect(quickly(assumes, '|∇f(x)|^3 <= 3*M^2*gap').verdict).toBe('holds');
   });
 
+  it('has problems that are bounded below, and neither smooth nor convex', () => {
+    const claim = 'min_{j<k} |∇f(x_j)|^2 <= 2*Delta/(eta*k) + M^4*eta^2/3 when k >= 1';
+    expect(quickly(['holder-smooth(M, 1/2)', 'bounded-below'], claim).verdict).toBe('holds');
+  });
+
   it('fits the constants of a formula without a name', { tags: 'release' }, () => {
     const assumes = ['minimizer', '|∇f(x)| <= M*|x - x*|^a'];
     const claim = 'gap <= M/2*|x - x*|^(1 + a)';

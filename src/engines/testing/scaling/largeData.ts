@@ -130,7 +130,7 @@ class LargeDataSearch {
   }
 
   private newObjective(): SearchObjective {
-    const options = { work: WORK, middle: Infinity, samples: true, random: this.random, skipsOverflow: true };
+    const options = { work: WORK, middle: Infinity, samples: true, random: this.random };
     return new SearchObjective(this.runner, [{ index: 0, claim: this.claim }], options);
   }
 

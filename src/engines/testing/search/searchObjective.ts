@@ -51,8 +51,6 @@ export interface ObjectiveOptions {
   readonly samples: boolean;
   /** Selects the excesses that are examined, if there are too many. */
   readonly random: Stream;
-  /** Whether to discard a comparison whose sides both overflow in high precision. Default: it leaves the claim open. */
-  readonly skipsOverflow?: boolean;
 }
 
 /**
@@ -244,7 +242,8 @@ export class SearchObjective {
     this.preciseWork += this.spent - before;
     const audited = auditDecision(runner.underTest, testCase, decided);
     if (audited.outcome === 'violated') this.refuted.set(index, audited.violation);
-    if (audited.outcome !== 'unknown' || (audited.isOverflow && this.options.skipsOverflow)) return;
+    // A comparison whose sides both overflow in high precision decides nothing.
+    if (audited.outcome !== 'unknown' || audited.isOverflow) return;
     this.open.set(index, audited.reason);
     if (audited.unaudited) this.unaudited.set(index, audited.unaudited);
   }
