@@ -51,8 +51,9 @@ describe('TensorFlow.js', () => {
   });
 
   it('has the iterates of AdaGrad, with its initial accumulator and the epsilon of its backend', () => {
-    const rule = ['v+ = v + g(x)^2', 'x+ = x - eta*g(x)/sqrt(v+ + 0.1 + 1e-7)'];
-    expect(tensorFlow((train, { eta }) => train.adagrad(eta, 0.1))).toMatchIterates(rule, { set: { eta: 0.01 } });
+    // Next to the usual accumulator of 0.1, float32 would not show the epsilon.
+    const rule = ['v+ = v + g(x)^2', 'x+ = x - eta*g(x)/sqrt(v+ + 3e-7 + 1e-7)'];
+    expect(tensorFlow((train, { eta }) => train.adagrad(eta, 3e-7))).toMatchIterates(rule, { set: { eta: 0.01 } });
   });
 
   it('returns NaN in centered RMSProp, since it subtracts epsilon under the root', () => {
@@ -86,6 +87,9 @@ describe('TensorFlow.js', () => {
     const { k, previous, solver, method } = compareIterates(adadelta, rule('v+'), { set }).difference!;
     expect(k).toBe(1);
     expect((solver - previous) / (method - previous)).toBeGreaterThan(100);
-    expect(adadelta).toMatchIterates(rule('v'), { set });
+    // With the old one, u and v stay equal. So the method is SGD, and no comparison can test rho or eps.
+    const { difference, untested } = compareIterates(adadelta, rule('v'), { set });
+    expect(difference).toBeUndefined();
+    expect(untested!.required.map(({ name }) => name)).toEqual(['rho', 'eps']);
   });
 });
