@@ -33,7 +33,7 @@ def python():
 @pytest.fixture(scope="module")
 def typescript(python):
     data = json.dumps([python["X"].tolist(), python["y"].tolist()])
-    names = ", ".join(IN_ENGINE + WITH_OWN_LOSS)
+    names = ", ".join([*IN_ENGINE, *WITH_OWN_LOSS, "tuned"])
     program = f"const [X, y] = {data};\n{code('js')}\nconsole.log(JSON.stringify({{ {names} }}));"
     return json.loads(subprocess.check_output(["node", "--input-type=module"], input=program.encode(), cwd=ROOT))
 
@@ -48,6 +48,11 @@ def test_both_languages_give_the_same_table_and_figure(python, typescript, name)
 @pytest.mark.release
 def test_a_loss_in_each_language_gives_the_same_rows_up_to_rounding(python, typescript, name):
     assert python[name].rows == [pytest.approx(row, rel=1e-9) for row in typescript[name]["rows"]]
+
+
+@pytest.mark.release
+def test_tuning_selects_the_values_that_the_guide_shows(typescript):
+    assert f"// {[curve['name'] for curve in typescript['tuned']['curves']]}" in GUIDE
 
 
 @pytest.mark.release
