@@ -55,7 +55,7 @@ function plainStatement(statement: StatementEntry, isRefuted: boolean): string {
     rule.join('<br>'),
     premise.map(({ html }) => html).join(''),
     isRefuted ? `<s>${formula}</s>` : formula,
-    [closing, where.length > 0 && 'where'].filter(Boolean).join(', '),
+    closing,
     where.map(({ math, description }) => math + (description && `: ${description}`)).join('<br>'),
     `${remarks} ${limits}`.trim(),
   ]

@@ -18,7 +18,7 @@ import { boundlab } from '../cli/boundlab.js';
 import { hasChromium, startChromium } from '../support/browser.js';
 import { byTier, oneIn } from '../support/tiers.js';
 import { builtParts } from './builtParts.js';
-import { SLIDE_TO_ENDS } from './inPage.js';
+import { cutOff, OPEN_FOLDS, SLIDE_TO_ENDS } from './inPage.js';
 
 const browser = hasChromium('the cells of the page') ? await startChromium() : undefined;
 const folder = mkdtempSync(join(tmpdir(), 'boundlab-cells-'));
@@ -27,6 +27,7 @@ const rows = byTier({ gate: ['adam', 'rmsprop', 'lpf-sgd'], release: selectRows(
 const EXACT = 'gd/convex-last-iterate-exact';
 const AT_ZERO = 'sgd/interpolation-convex';
 const LONG_RUN = 'adam/regret-as-printed';
+const IN_WORDS = 'stability/matcha-convex';
 const surveyed = [...new Set(listPositions(rows).map(({ id }) => id))];
 const errors: string[] = [];
 let page: Page;
@@ -60,7 +61,7 @@ afterAll(async () => {
 describe.skipIf(!browser)('the page of the stored survey', () => {
   beforeAll(() => {
     const survey = { ...storedResults, rows, summary: '', isStored: true } as const;
-    const ids = [...new Set([...surveyed, EXACT, AT_ZERO, LONG_RUN])];
+    const ids = [...new Set([...surveyed, EXACT, AT_ZERO, LONG_RUN, IN_WORDS])];
     const content = report({ library, ids, seed: 1, level: 'default', verdicts: [], survey }, { version: '0' });
     writeFileSync(join(folder, 'stored.html'), onePage(content, builtParts(), compress));
   }, 600_000);
@@ -139,12 +140,39 @@ describe.skipIf(!browser)('the page of the stored survey', () => {
     await page.locator('a.cell[href$="cell=lpf-sgd%3Apl"]').click();
     await page.locator('.rates .plot-frame').first().scrollIntoViewIfNeeded();
     await page.locator('.interactive.drawn .nsewdrag').first().hover();
+    const colors = await page.evaluate<string[]>(`[document.body, document.querySelector('.main-svg')].map(
+      (element) => getComputedStyle(element).backgroundColor)`);
+    expect(colors[1]).toBe(colors[0]);
     const { name, content } = await saved('.rates', 'Save as SVG');
     expect(name).toBe('lpf-sgd-pl.svg');
     for (const part of ['fill: rgb(255, 255, 255)', 'fill: rgb(29, 33, 38)', 'class="ytitle"', 'class="legendtext"'])
       expect(content.toString()).toContain(part);
     expect((await saved('.rates', 'Save as PNG')).content.subarray(1, 4).toString()).toBe('PNG');
     expect((await saved('.stage', 'Save as SVG')).content.toString()).toContain('class="ytitle"');
+  });
+
+  it('fits the words of pseudocode on a phone, and starts no line with a comma', async () => {
+    await open('stored.html', `#/theorem/${IN_WORDS}`);
+    await page.locator('.claim .lines').waitFor();
+    await page.setViewportSize({ width: 390, height: 800 });
+    await soon(() => page.evaluate(cutOff('.claim'))).toEqual([]);
+    const texts = await page.locator('.sentence > span').allTextContents();
+    const endsWithFormula = await page
+      .locator('.sentence > span')
+      .evaluateAll((spans) => spans.map((span) => span.lastChild?.nodeName === 'math'));
+    expect(texts.filter((text, i) => endsWithFormula[i - 1] && /^[.,]/.test(text))).toEqual([]);
+  });
+
+  it('prints whole lines of code, and no label of a button', { tags: 'release' }, async () => {
+    await open('stored.html', `#/theorem/${EXACT}`);
+    await page.locator('.saving').first().waitFor();
+    await page.evaluate(OPEN_FOLDS);
+    await page.locator('pre', { hasText: 'export default' }).waitFor();
+    await page.setViewportSize({ width: 500, height: 1000 });
+    await page.emulateMedia({ media: 'print' });
+    const clipped = (blocks: Element[]) => blocks.filter((block) => block.scrollWidth > block.clientWidth).length;
+    expect(await page.locator('pre').evaluateAll(clipped)).toBe(0);
+    expect(await page.locator('.facts dt:visible').allTextContents()).not.toContain('Figure');
   });
 
   it('saves the interval of a mean of eight or more runs', async () => {

@@ -128,11 +128,12 @@ function breakPenalties(parts: readonly Element[]): number[] {
       (isTall && before === '' && parts[i - 1]?.localName !== 'mi') ||
       (OPENS.test(sign) && CLOSES.test(before)) ||
       (isFunction(part) && (before === '' || CLOSES.test(before)));
+    const isAfterWord = parts[i - 1]?.localName === 'mtext' && /\S\s$/.test(parts[i - 1].textContent);
     const kind = [
       /^[,;]$/.test(before),
       RELATION.test(sign),
       /^[+−]$/.test(sign) && !OPENS.test(before) && !RELATION.test(before),
-      isFactor,
+      isFactor || isAfterWord,
     ].indexOf(true);
     const isFirst = parts.slice(0, i).every(({ textContent }) => textContent === '');
     const penalty = kind < 0 || isFirst ? Number.POSITIVE_INFINITY : 4 * depth + kind;

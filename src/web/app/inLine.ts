@@ -12,8 +12,8 @@ const bracketed = (...inside: Element[]): Element =>
   mathElement('mrow', mathElement('mo', '('), ...inside, mathElement('mo', ')'));
 
 /**
- * Rewrites a fraction as (a)/(b), a root as √(a), cases as {a if b; c else}, and a power as a^(b). Returns undefined
- * for other elements.
+ * Rewrites a fraction as (a)/(b), a root as √(a), cases as {a if b; c else}, a power as a^(b), and a text as its
+ * words. Returns undefined for other elements.
  */
 export function inLine(part: Element): Element[] | undefined {
   const [first, second] = part.children;
@@ -28,6 +28,10 @@ export function inLine(part: Element): Element[] | undefined {
       ];
       // A following factor would seem to belong to the denominator.
       return part.nextElementSibling ? [bracketed(...quotient)] : quotient;
+    }
+    case 'mtext': {
+      const words = part.textContent.split(/(?<=\S\s)(?=\S)/);
+      return words.length > 1 ? words.map((word) => mathElement('mtext', word)) : undefined;
     }
     case 'msqrt':
       return [mathElement('mi', '√'), bracketed(...part.children)];

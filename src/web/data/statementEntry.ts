@@ -7,13 +7,20 @@ import type { TypesetTheorem } from '../../output/statement/typesetTheorem.js';
 import type { SentenceEntry, StatementEntry } from './data.js';
 import { typesetText } from './typesetText.js';
 
+/** Moves a comma or a period into the piece of the formula before it, so that it cannot start a line. */
+function withTiedPunctuation(pieces: readonly Piece[]): Piece[] {
+  const signAfter = (i: number): string =>
+    (pieces[i]?.text.endsWith('$') && /^[.,]/.exec(pieces[i + 1]?.text ?? '')?.[0]) || '';
+  return pieces.map((piece, i) => ({ ...piece, text: piece.text.slice(signAfter(i - 1).length) + signAfter(i) }));
+}
+
 /** @param ablationOf - Finds the ablation that removes a piece of a sentence. */
 export function statementEntry(
   { opening, rule, premise, terms, closing, where, remarks, limits }: TypesetTheorem,
   ablationOf: (drops: string | undefined) => number | undefined = () => undefined,
 ): StatementEntry {
   const sentence = (pieces: readonly Piece[]): SentenceEntry[] =>
-    pieces
+    withTiedPunctuation(pieces)
       .filter(({ text }) => text)
       .map(({ text, drops }) => ({ html: typesetText(text), without: ablationOf(drops) }));
   return {
@@ -24,7 +31,7 @@ export function statementEntry(
       math: mathml(latex, { display: true }),
       summary: summary && prose(summary),
     })),
-    closing: typesetText(closing),
+    closing: typesetText([closing, where.length > 0 && 'where'].filter(Boolean).join(', ')),
     where: where.map(({ latex, description }) => ({ math: mathml(latex), description: typesetText(description) })),
     remarks: typesetText(remarks),
     limits: typesetText(limits),

@@ -39,7 +39,6 @@ export function Plot({ draw, height, label, isInteractive }: Props) {
 }
 
 const CONFIG = { displaylogo: false, modeBarButtons: [['zoom2d', 'pan2d', 'resetScale2d']] };
-const TRANSPARENT = { paper_bgcolor: 'rgba(0,0,0,0)', plot_bgcolor: 'rgba(0,0,0,0)' };
 
 function Interactive({ draw, height, label, width }: Props & { readonly width: number }) {
   const host = useRef<HTMLDivElement>(null);
@@ -61,10 +60,12 @@ function Interactive({ draw, height, label, width }: Props & { readonly width: n
     const redraw = async (): Promise<void> => {
       const plotly = await loadPlotly();
       if (!element.isConnected) return;
-      const theme = themeOf(dark.matches ? 'dark' : 'light');
+      // On a transparent background, Plotly would put the name in a hover label on white.
+      const paper = getComputedStyle(document.body).backgroundColor;
+      const theme = { ...themeOf(dark.matches ? 'dark' : 'light'), paper };
       const { data, layout } = draw(theme);
-      const modebar = { bgcolor: TRANSPARENT.paper_bgcolor, color: theme.muted, activecolor: theme.measured };
-      await plotly.react(element, data, { ...layout, ...TRANSPARENT, width, height, dragmode, modebar }, CONFIG);
+      const modebar = { bgcolor: paper, color: theme.muted, activecolor: theme.measured };
+      await plotly.react(element, data, { ...layout, width, height, dragmode, modebar }, CONFIG);
       setDrawn(true);
     };
     void redraw();

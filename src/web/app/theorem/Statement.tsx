@@ -39,7 +39,6 @@ export function Statement({ statement, isFalse, ...removal }: Props) {
   }, [highlighted, statement]);
   const highlightTarget = (event: PointerEvent): void =>
     highlight(firstCharacter((event.target as Element).closest('mi')?.textContent));
-  const ending = [closing, where.length > 0 && 'where'].filter(Boolean).join(', ');
   return (
     <>
       <Sentence pieces={rule.length > 0 ? opening : [...opening, ...premise]} {...removal} />
@@ -63,7 +62,7 @@ export function Statement({ statement, isFalse, ...removal }: Props) {
         {isFalse ? <s>{terms}</s> : terms}
       </section>
       <div class="notes">
-        {ending && <p class="qualified" dangerouslySetInnerHTML={{ __html: ending }} />}
+        {closing && <p class="qualified" dangerouslySetInnerHTML={{ __html: closing }} />}
         {where.length > 0 && (
           <dl class="symbols">
             {where.map((symbol) => (
