@@ -48,12 +48,15 @@ const MAX_SUSPECTS = 4;
 const WORK_WITHOUT_POOL = 4 * WORK_PER_SECOND;
 /** An excess must be larger than the error of a fitted constant could make it. */
 const MIN_EXCESS = 1000 * FLOAT_MARGIN;
+/** An excess whose ratio is below this on the fine grid only exploits the coarse one. */
+const MIN_FINE_RATIO = 0.9;
 
 /** The state of a local search on the real numbers of a test case, whose shape and horizon stay fixed. */
 interface Climber {
   readonly chart: ReturnType<typeof chartAt>;
   x: readonly number[];
   ratio: number;
+  isAbandoned?: boolean;
 }
 
 type Findings = Pick<ClaimSearchResult, 'violation' | 'whyUndecided' | 'maxRatio'> & { evaluations: number };
@@ -95,11 +98,12 @@ class FreeFormSearch {
   }
 
   run(): Findings {
-    const climbers = this.climbBriefly().sort(byRatio);
+    const climbers = this.climbBriefly().filter(isActive).sort(byRatio);
     // The best ones continue, if they are not stuck at 1.
     const finalists = [...climbers.filter(({ ratio }) => ratio < STUCK).slice(0, 2), ...climbers.slice(0, 1)];
-    for (let i = 0; finalists.length > 0 && !this.isOver(1); i = (i + 1) % finalists.length) this.move(finalists[i]);
-    const [best] = climbers.sort(byRatio);
+    while (finalists.some(isActive) && !this.isOver(1))
+      for (const climber of finalists.filter(isActive)) this.move(climber);
+    const [best] = climbers.filter(isActive).sort(byRatio);
     if (best && !this.findings.violation && best.ratio <= 1) this.examine(best);
     return this.findings;
   }
@@ -113,7 +117,11 @@ class FreeFormSearch {
       const climber = this.draw(index);
       if (!climber) continue;
       climbers.push(climber);
-      for (let idle = 0, mark = climber.ratio; idle < PATIENCE && !this.isOver(SHORT_CLIMBS); idle++) {
+      for (
+        let idle = 0, mark = climber.ratio;
+        idle < PATIENCE && isActive(climber) && !this.isOver(SHORT_CLIMBS);
+        idle++
+      ) {
         this.move(climber);
         if (logOdds(climber.ratio) > logOdds(mark) + MIN_GAIN) [idle, mark] = [0, climber.ratio];
       }
@@ -139,9 +147,9 @@ class FreeFormSearch {
     const anywhere = (): number => inCube(1.2 * random.uniform() - 0.1);
     const starts: Climber[] = [];
     for (let count = 0; count < RESTARTS && !this.isOver(1); count++) {
-      const climber = { chart, x: count === 0 ? chart.origin : chart.origin.map(anywhere), ratio: -1 };
+      const climber: Climber = { chart, x: count === 0 ? chart.origin : chart.origin.map(anywhere), ratio: -1 };
       this.move(climber, climber.x);
-      if (climber.ratio >= 0) starts.push(climber);
+      if (climber.ratio >= 0 && isActive(climber)) starts.push(climber);
     }
     // The best start is often one that hardly moves, so it must lie below a random level.
     const level = 1.3 * random.uniform();
@@ -156,7 +164,7 @@ class FreeFormSearch {
     if (!largest || largest.comparison.ratio < climber.ratio) return;
     const isNewExcess = isExcess(largest) && largest.comparison.ratio > 1 + 2 * (climber.ratio - 1);
     Object.assign(climber, { x, ratio: largest.comparison.ratio });
-    if (isNewExcess) this.examine(climber);
+    if (isNewExcess) climber.isAbandoned = this.examine(climber) < MIN_FINE_RATIO;
   }
 
   private compare(testCase: TestCase): Compared | undefined {
@@ -177,19 +185,19 @@ class FreeFormSearch {
     return largest && { runner, mode, largest };
   }
 
-  /** Repeats a comparison with constants from the fine grid, and confirms an excess. */
-  private examine({ chart, x }: Climber): void {
+  /** Repeats a comparison with constants from the fine grid, confirms an excess, and returns the ratio. */
+  private examine({ chart, x }: Climber): number {
     const fine = chart.testCaseAt(x, { isScreening: undefined });
-    if (!fine) return;
+    if (!fine) return 0;
     const { isScreening: _, ...instance } = fine.instance;
     const testCase = { ...fine, instance };
     const compared = attemptFarOut(() => this.compare(testCase));
-    if (!compared) return;
+    if (!compared) return 0;
     const { runner, mode, largest } = compared;
     const { underTest, effort } = runner;
     const { outcome, ratio } = largest.comparison;
     if (outcome !== 'violated') this.record({ maxRatio: Math.max(this.findings.maxRatio ?? 0, ratio) });
-    if (!isExcess(largest)) return;
+    if (!isExcess(largest)) return ratio;
     this.suspects++;
     const confirm = (): void => {
       const decision = decide(runner, this.claim, [largest], mode);
@@ -200,6 +208,7 @@ class FreeFormSearch {
       if (audited.outcome === 'unknown') this.record({ whyUndecided: audited.reason });
     };
     attemptFarOut(() => confirming(effort, confirm));
+    return ratio;
   }
 
   private record(findings: Partial<Findings>): void {
@@ -215,6 +224,8 @@ class FreeFormSearch {
 
 const isExcess = ({ comparison }: ComparisonRecord): boolean =>
   comparison.outcome === 'violated' && comparison.ratio > 1 + MIN_EXCESS;
+
+const isActive = ({ isAbandoned }: Climber): boolean => !isAbandoned;
 
 const byRatio = (a: Climber, b: Climber): number => b.ratio - a.ratio || 0;
 
