@@ -8,6 +8,8 @@ import katex from 'katex';
 
 /** Matches code, which must stay unchanged, or a formula between dollar signs. */
 const CODE_OR_FORMULA = /(```[\s\S]*?```|`[^`]*`)|\$\$([\s\S]+?)\$\$|\$([^$]+?)\$/g;
+/** Matches the tags of a folded section. Unlike Jupyter, nbconvert does not read the Markdown between them. */
+const FOLD = /<details><summary>.*?<\/summary>|<\/details>/g;
 const PLACEHOLDER = /@@fragment(\d+)@@/g;
 /** Matches a heading's anchor into which nbconvert copied a placeholder. */
 const ANCHOR = /(id|href)="[^"]*@@fragment[^"]*"/g;
@@ -22,9 +24,10 @@ export function preparePage(notebook) {
       CODE_OR_FORMULA,
       (_, code, display, inline) => code ?? formula(display ?? inline, inline === undefined),
     );
+  const withFolds = (text) => text.replace(FOLD, (tags) => placeholder(tags));
   const prepareOutput = ({ data, ...output }) => {
     const markdown = data?.['text/markdown'];
-    if (markdown) return { ...output, data: { 'text/markdown': prose([markdown].flat().join('')) } };
+    if (markdown) return { ...output, data: { 'text/markdown': prose(withFolds([markdown].flat().join(''))) } };
     const svg = data?.['image/svg+xml'];
     if (!svg) return data ? { ...output, data } : output;
     const base64 = Buffer.from([svg].flat().join('')).toString('base64');
