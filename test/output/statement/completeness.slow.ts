@@ -5,9 +5,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { mathml } from '../../../src/common/mathml.js';
-import { literal, reference, variable } from '../../../src/language/ir/build.js';
+import { COUNTER, literal, reference, variable } from '../../../src/language/ir/build.js';
 import type { Expr } from '../../../src/language/ir/nodes.js';
-import { isScalar } from '../../../src/language/ir/traverse.js';
+import { isApply, isLiteral, isScalar, isVariable } from '../../../src/language/ir/traverse.js';
 import { formulasOf, mapFormulas, type Part, partsOfKind } from '../../../src/model/definitions/parts.js';
 import { allClaims } from '../../../src/model/definitions/theorem.js';
 import { Abbreviations } from '../../../src/output/statement/abbreviations.js';
@@ -28,25 +28,53 @@ const MARKER = reference(variable('marker', 'parameter'));
 function withOneLeafChanged(formula: Expr): Expr[] {
   if (formula.op === 'literal') return [literal(Number(formula.digits) + 7919)];
   const isSymbol = formula.op === 'variable' && isScalar(formula);
-  // The size of a vector of all members of a family is that of the family, and a point on a line has one entry.
-  const isImplied = (i: number): boolean =>
-    (formula.op === 'tabulate' && i === 0) || (formula.op === 'entry' && i === 1 && isOnLine(formula.args[0]));
   const inside = formula.args.flatMap((arg, i) =>
-    isImplied(i) ? [] : withOneLeafChanged(arg).map((changed) => ({ ...formula, args: formula.args.with(i, changed) })),
+    isImplied(formula, i)
+      ? []
+      : withOneLeafChanged(arg).map((changed) => ({ ...formula, args: formula.args.with(i, changed) })),
   );
   return isSymbol ? [MARKER, ...inside] : inside;
+}
+
+/** Tests whether an operand of a formula goes without saying. */
+function isImplied(formula: Expr, position: number): boolean {
+  switch (formula.op) {
+    // A vector of all members of a family has the size of the family.
+    case 'tabulate':
+      return position === 0;
+    case 'entry':
+      return position === 1 && isOnLine(formula.args[0]);
+    // The variance is that of the long run, whatever the iteration of its operand.
+    case 'statistic':
+      return formula.statistic === 'variance';
+    // The size of a permutation is printed from its type.
+    case 'draw':
+      return formula.distribution === 'permutation';
+    // A measure such as an eigenvalue needs no subscript for the current iteration.
+    case 'variable':
+      return formula.variable.role === 'measure' && isVariable(formula.args[position], COUNTER);
+    // 0*x is the zero vector.
+    default:
+      return position === 1 && isApply(formula, 'multiply') && isLiteral(formula.args[0], 0);
+  }
 }
 
 const isOnLine = ({ type }: Expr): boolean =>
   type.kind === 'vector' && type.size.op === 'literal' && type.size.digits === '1';
 
-function changedParts(part: Part): Part[] {
+/** @param abbreviations - Their names are not shown, since their values replace them. */
+function changedParts(part: Part, abbreviations: Abbreviations): Part[] {
   // The indices on the left of `start_k = ...` are bound, so another name for one says the same.
+  const equations = part.kind === 'definition' ? part.equations : part.kind === 'setting' ? [part] : [];
   const isBinder = (formula: Expr): boolean =>
-    part.kind === 'definition' &&
-    part.equations.some(({ target }) => target === formula && target.args.every(({ op }) => op === 'variable'));
+    equations.some(({ target }) => target === formula && target.args.every(({ op }) => op === 'variable'));
+  const changesOf = (formula: Expr): Expr[] => {
+    if (!isBinder(formula)) return withOneLeafChanged(formula);
+    const isReplaced = formula.op === 'variable' && abbreviations.has(formula.variable.name);
+    return isReplaced ? [] : withOneLeafChanged({ ...formula, args: [] });
+  };
   return formulasOf(part).flatMap((formula, index) =>
-    withOneLeafChanged(isBinder(formula) ? { ...formula, args: [] } : formula).map((changed) => {
+    changesOf(formula).map((changed) => {
       let position = 0;
       return mapFormulas(part, (original) => (position++ === index ? changed : original));
     }),
@@ -64,11 +92,14 @@ describe.each(allNames)('%s', (name) => {
       const shown = (some: readonly Part[]): string =>
         typesetTexts({ ...theorem, parts: () => some }, claim).join('\n');
       const original = shown(parts);
+      const abbreviations = new Abbreviations(theorem, parts, new Symbols(theorem, parts));
       // The parameter `interval` of a flow is called tau, so its setting says nothing.
       const fresh = parts.filter(({ text }) => !tested.has(text) && text !== 'interval = tau');
       for (const { text } of parts) tested.add(text);
       return fresh.flatMap((part) =>
-        changedParts(part).some((changed) => shown(parts.with(parts.indexOf(part), changed)) === original)
+        changedParts(part, abbreviations).some(
+          (changed) => shown(parts.with(parts.indexOf(part), changed)) === original,
+        )
           ? part.text
           : [],
       );
