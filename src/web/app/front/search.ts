@@ -87,7 +87,7 @@ export interface FoundTheorems {
  * Returns the matching theorems, best first. Without a query, the textbook results come first, then the other theorems
  * of the handbook's core, and then its supplement.
  *
- * @param finder - The search index. The query is ignored until the index has been built.
+ * @param finder - The search index. A query finds nothing until it has been built.
  */
 export function found(
   theorems: readonly TheoremSummary[],
@@ -99,11 +99,12 @@ export function found(
     (!filter.f || setting === filter.f) &&
     (!filter.noise || isNoisy === (filter.noise === 'noisy')) &&
     (!filter.method || (METHODS[filter.method] ?? []).includes(area));
-  if (!filter.q.trim() || !finder) {
+  if (!filter.q.trim()) {
     const rank = ({ textbook, tier }: TheoremSummary): number =>
       Number(textbook === undefined) + Number(tier !== 'core');
     return { theorems: theorems.filter(fits).sort((a, b) => rank(a) - rank(b)), isNear: false };
   }
+  if (!finder) return { theorems: [], isNear: false };
   const byId = new Map(theorems.map((theorem) => [theorem.id, theorem]));
   const of = (ids: readonly string[]): TheoremSummary[] => ids.flatMap((id) => byId.get(id) ?? []);
   const answers = of([...new Set([...finder.find(filter.q), ...inColumn(survey, filter.q)])]);
