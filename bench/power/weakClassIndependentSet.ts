@@ -6,187 +6,201 @@
 
 import { hoelder, type Pair, SGD, STEP } from './weakClassPair.js';
 
+const PROX = 'x+ = prox(eta*f, x)';
+const POLYAK = 'x+ = x - (f(x) - f*)/G^2*∇f(x)';
+const GROWTH = 'f(x) - f* >= mu/2*|x - x*|^2';
+
 export const INDEPENDENT_PAIRS: readonly Pair[] = [
-  // f = -rho*x^2/2. The repair is weak convexity at x+, where (x - x+)/eta is a subgradient.
+  // f = |x^2 - 1| from 1/2, with x* = -1 and eta = 0.1. Weak convexity at x+ gives <e, e+> >= (1 - eta*rho/2)*|e+|^2.
   {
-    name: 'weakly-convex-prox',
-    assumes: ['weakly-convex(rho)', 'proximable'],
-    method: 'x+ = prox(eta*f, x)',
+    name: 'weakly-convex-fejer',
+    assumes: ['weakly-convex(rho)', 'proximable', 'minimizer'],
+    method: PROX,
     where: ['eta > 0', 'eta*rho < 1'],
-    claim: 'f(x+) + (#)*|x+ - x|^2 <= f(x)',
-    wrong: '1/eta',
-    right: '1/eta - rho/2',
+    claim: '#*|x+ - x*| <= |x - x*|',
+    wrong: '1',
+    right: '(1 - eta*rho/2)',
   },
-  // f = max(1.5|x| - x^2/2, |x|) at 0.9, with s = rho = 1. Weak convexity gives <g, e> >= gap - rho*|e|^2/2.
+  // f = |x| from 1/2, with eta = 1, rho = 0.01 and k = 10. Each step lowers the Moreau envelope M with the parameter
+  // 1/(2*rho) by at least eta*|∇M|^2/2 - rho*eta^2*G^2.
   {
-    name: 'sharp-weakly-convex',
-    assumes: ['weakly-convex(rho)', 'sharp(s)'],
-    claim: 's*|x - x*| <= |∇f(x)|*|x - x*| + #*rho*|x - x*|^2',
-    wrong: '1/4',
-    right: '1/2',
+    name: 'weakly-convex-stationarity',
+    assumes: ['weakly-convex(rho)', 'lipschitz(G)', 'proximable', 'bounded-below'],
+    where: ['eta > 0', 'rho > 0'],
+    claim: 'min_{j<k} |#|^2 <= 2*Delta/(eta*k) + 2*rho*eta*G^2 when k >= 1',
+    wrong: '∇f(x_j)',
+    right: '2*rho*(x_j - prox(1/(2*rho)*f, x_j))',
   },
-  // A well with a plateau of slope 0.01. The potential L*|e|^2/2 + gap starts below L*D^2 and falls by gamma*gap.
+  // f = |u| + 3*|v| from (1, 0.001). A step lowers |e|^2 by at least gap^2/G^2 >= s^2*|e|^2/G^2.
   {
-    name: 'quasar-rate',
+    name: 'sharp-polyak-rate',
+    assumes: ['convex', 'sharp(s)', 'lipschitz(G)'],
+    method: POLYAK,
+    claim: '|x_k - x*|^2 <= (1 - (s/G)^#)^k*D^2',
+    wrong: '1',
+    right: '2',
+  },
+  // f = max(|x|, 1.91 + <(0.06, 5), x - x_0> - |x - x_0|^2/2) from x_0 = (1.9, 0), with s = rho = 1 and G = 5.4.
+  // A step lowers |e|^2 by at least gap*(gap - rho*|e|^2)/G^2.
+  {
+    name: 'sharp-tube',
+    assumes: ['weakly-convex(rho)', 'sharp(s)', 'lipschitz(G)'],
+    method: POLYAK,
+    claim: '|x+ - x*| <= |x - x*| when rho*|x - x*| <= #*s',
+    wrong: '2',
+    right: '1',
+  },
+  // f' is odd and goes through (0, 0), (1, 1), (1.99, 0.01), (2, 0.01), then has slope 1, and x_0 = 2.
+  // For the repair, gamma*gap <= |g|*|e| and the growth give |g|^2 >= gamma^2*mu*gap/2.
+  {
+    name: 'quasar-growth-rate',
+    assumes: ['quasar-convex(gamma)', 'smooth(L)', GROWTH],
+    method: STEP,
+    where: ['gamma <= 1'],
+    claim: 'gap <= (1 - gamma^#*mu/(4*L))^k*Delta',
+    wrong: '1',
+    right: '2',
+  },
+  // f = x^2/(1 + x^2) at 2. Along the ray from x*, gap/t^gamma does not decrease, and 2^(-gamma) <= 1 - gamma/2.
+  {
+    name: 'quasar-midpoint',
     assumes: ['quasar-convex(gamma)', 'smooth(L)'],
     method: STEP,
-    claim: 'gap <= L*D^2/(# + 1)',
-    wrong: 'k',
-    right: 'gamma*k',
-  },
-  // f = r^4/(1 + r^4)^0.999*(2 + sin(40*angle)) at r = 5. For the repair, <g, e> >= gamma*gap >= gamma*|g|^2/(2L).
-  {
-    name: 'quasar-distance',
-    assumes: ['quasar-convex(gamma)', 'smooth(L)'],
-    method: 'x+ = x - #*∇f(x)/L',
     where: ['gamma <= 1'],
-    claim: '|x+ - x*| <= |x - x*|',
+    claim: 'f((x + x*)/2) - f* <= (1 - #/2)*gap',
     wrong: '1',
     right: 'gamma',
   },
-  // f' goes through (0, 0), (2, 2), (3, 1), and x_0 = 3. For the repair, 2*mu*gap <= |g|^2 <= 2*L*gap.
+  // A quadratic of curvature mu = L/10 with a constant error. A step lowers f by at least (|g|^2 - delta^2)/(2L).
   {
-    name: 'pl-gradient-rate',
-    assumes: ['pl(mu)', 'smooth(L)'],
+    name: 'pl-bias-floor',
+    assumes: ['pl(mu)', 'smooth(L)', 'absolute-error(delta)'],
+    method: 'x+ = x - d(x)/L',
+    claim: 'gap <= (1 - mu/L)^k*Delta + delta^2/(2*#)',
+    wrong: 'L',
+    right: 'mu',
+  },
+  // f_1 = u^2/2 and f_2 = v^2/2. For the repair, x* minimizes each component, so average their inequalities.
+  {
+    name: 'pl-components',
+    assumes: ['finite-sum(n)', 'pl(mu)@each', 'interpolation'],
+    claim: '2*mu*gap <= #',
+    wrong: '|∇f(x)|^2',
+    right: 'mean_i |∇f_i(x)|^2',
+  },
+  // f = x^4 on [-1, 1], from 1. The gradient flow reaches a minimizer within the length Delta/((1 - theta)*G).
+  {
+    name: 'kl-error-bound',
+    assumes: ['kl(theta, G)', 'smooth(L)', 'nearest-minimizer'],
     method: STEP,
-    claim: '|∇f(x)|^2 <= #*(1 - mu/L)^k*|∇f(x_0)|^2',
-    wrong: '1',
-    right: 'L/mu',
-  },
-  // Rare noise throws the iterate from the minimizer onto a plateau. The repair unrolls the descent lemma.
-  {
-    name: 'pl-noise-floor',
-    assumes: ['pl(mu)', 'smooth(L)', 'unbiased', 'bounded-variance(sigma2)'],
-    method: SGD,
-    where: ['0 < eta <= 1/L'],
-    claim: 'E[gap] <= (1 - eta*mu)^k*Delta + #*eta*sigma2/2',
-    wrong: '1',
-    right: 'L/mu',
-  },
-  // f = x^4 on [-1, 1]. For the repair, each step raises (gap/Delta)^(1 - 2*theta) by (2*theta - 1)*G^2/(2*L*Delta).
-  {
-    name: 'kl-exponent',
-    assumes: ['kl(theta, G)', 'smooth(L)'],
-    method: STEP,
-    where: ['1/2 < theta < 1'],
-    claim: 'gap <= Delta*(1 + (2*theta - 1)*G^2*k/(2*L*Delta))^(-#/(2*theta - 1)) when Delta > 0',
-    wrong: '2*theta',
-    right: '1',
-  },
-  // A Huber function, far from its kink. For the repair, <g, e> >= gap + |g|^2/(2L) and gap >= mu*D^2/2.
-  {
-    name: 'growth-distance',
-    assumes: ['convex', 'smooth(L)', 'quadratic-growth(mu)', 'nearest-minimizer'],
-    method: STEP,
-    claim: '|x_1 - x*|^2 <= (1 - mu/L)^#*D^2',
-    wrong: '2',
-    right: '1',
-  },
-  // f = |x|^(3/2) has a cycle of two points. The repair is Young's inequality in the descent lemma.
-  {
-    name: 'hoelder-floor',
-    assumes: [hoelder('1/2'), 'bounded-below'],
-    claim: 'min_{j<k} |∇f(x_j)|^2 <= # when k >= 1',
-    wrong: '2*Delta/(eta*k)',
-    right: '2*Delta/(eta*k) + L^4*eta^2/3',
-  },
-  // f = |x|^(3/2) with T = 420. Some iterate has <g, e>/|g| <= D/sqrt(T), and its gap is at most f's growth that far.
-  {
-    name: 'hoelder-normalized',
-    assumes: ['convex', 'minimizer', hoelder('1/2')],
-    method: 'x+ = x - D/sqrt(T)*∇f(x)/|∇f(x)|',
-    claim: 'min_{j<T} gap_j <= 2/3*L*D^(3/2)/T^(#)',
-    wrong: '1',
-    right: '3/4',
-  },
-  // f = exp(|x|) - 1 - |x| at 1. The gradient flow gives |g|^2 <= 2*(L0 + L1*|g|)*gap; then use Young's inequality.
-  {
-    name: 'l0l1-self-bounding',
-    assumes: ['generalized-smooth(L0, L1)', 'bounded-below'],
-    claim: '|∇f(x)|^2 <= #*(L0 + L1^2*gap)*gap',
-    wrong: '2',
-    right: '4',
-  },
-  // A start near a hilltop, above a steep valley. The repair lowers f by (3 - exp(1))*|g|^2/(L0 + L1*|g|).
-  {
-    name: 'l0l1-initial-gradient',
-    assumes: ['generalized-smooth(L0, L1)'],
-    method: 'x_{k+1} = x_k - ∇f(x_k)/(L0 + L1*|∇f(#)|)',
-    claim: 'f(x_{k+1}) <= f(x_k)',
-    wrong: 'x_0',
-    right: 'x_k',
-  },
-  // f = |x| + x^2/2 on [-0.1, 0.1]. The repair is the logarithmic regret bound of online gradient descent.
-  {
-    name: 'set-missing-logarithm',
-    assumes: ['strongly-convex(mu)', 'lipschitz(G)@set'],
-    method: 'x+ = proj(x - ∇f(x)/(mu*(k + 1)))',
-    claim: 'mean_{j<k} gap_j <= #*G^2/(mu*k) when k >= 1',
-    wrong: '1',
-    right: '(1 + log(k))/2',
-  },
-  // The maximum of 0 and two linear functions in the plane reaches 9/8 at T = 1. The repair is the textbook bound.
-  {
-    name: 'set-last-iterate',
-    assumes: ['convex', 'lipschitz(G)@set'],
-    method: 'x+ = proj(x - D/(G*sqrt(T))*∇f(x))',
-    claim: 'f(#) - f* <= G*D/sqrt(T)',
-    wrong: 'x_T',
-    right: 'mean_{j<T} x_j',
-  },
-  // Symmetric noise that is 0 with probability 0.9, and p = 1.2. The repair is the inequality of von Bahr and Esseen.
-  {
-    name: 'heavy-tailed-batch',
-    assumes: ['unbiased', 'noise-moment(p, sigma)'],
-    method: 'x+ = x - eta*(g_1(x) + g_2(x) + g_3(x) + g_4(x))/4',
-    where: ['eta > 0', '1 < p <= 2'],
-    claim: 'E[|x_1 - x_0 + eta*∇f(x_0)|] <= #*eta*sigma',
+    where: ['1/2 <= theta < 1'],
+    claim: 'G*|x_0 - x*| <= Delta/(1 - #)',
     wrong: '1/2',
-    right: '8^(1/p)/4',
+    right: 'theta',
   },
-  // A quadratic of curvature mu with multiplicative noise. The repair uses |g|^2 <= 2*L*gap and strong convexity.
+  // f = max(|x|/2, x^2/2) from 3/2, with eta = 1. Convexity at x+ gives <e, e+> >= (1 + eta*mu/2)*|e+|^2.
   {
-    name: 'strong-growth-rate',
-    assumes: ['strongly-convex(mu)', 'smooth(L)', 'unbiased', 'strong-growth(rho)'],
+    name: 'growth-prox-rate',
+    assumes: ['convex', 'proximable', GROWTH],
+    method: PROX,
+    where: ['eta > 0', 'mu > 0'],
+    claim: '|x_k - x*| <= D/(1 + #*eta*mu)^k',
+    wrong: '1',
+    right: '1/2',
+  },
+  // f = |x|^(3/2) at 0.01, with eta = 1. For the repair, <g, e> >= 2*|g|^3/(3*L^2); then maximize over |g|.
+  {
+    name: 'hoelder-nonexpansive',
+    assumes: ['convex', 'minimizer', hoelder('1/2')],
+    claim: '|x+ - x*|^2 <= #',
+    wrong: '|x - x*|^2',
+    right: '|x - x*|^2 + eta^4*L^4/12',
+  },
+  // f' = 1 - sqrt(1 - x) on [0, 1] and constant outside, from 1, at k = 1. The step minimizes the upper model, which
+  // lowers f by nu/(1 + nu)*|g|^(1 + 1/nu)/L^(1/nu).
+  {
+    name: 'hoelder-gradient-rate',
+    assumes: ['holder-smooth(L, nu)', 'bounded-below'],
+    method: 'x+ = x - |∇f(x)|^(1/nu - 1)*∇f(x)/L^(1/nu)',
+    claim: 'min_{j<k} |∇f(x_j)|^(1 + 1/nu) <= #*L^(1/nu)*Delta/k when k >= 1',
+    wrong: '2',
+    right: '(1 + 1/nu)',
+  },
+  // f = exp(x) - x from -0.1 to 0.85, with L0 = L1 = 1. For the repair, the integral of t*exp(t) over [0, 1] is 1.
+  {
+    name: 'l0l1-descent-lemma',
+    assumes: ['generalized-smooth(L0, L1)'],
+    claim: 'f(x+) <= f(x) + <∇f(x), x+ - x> + #*(L0 + L1*|∇f(x)|)*|x+ - x|^2 when L1*|x+ - x| <= 1',
+    wrong: '1/2',
+    right: '1',
+  },
+  // f = exp(x) - x from 5, at k = 1. A step lowers f by |g|^2/(4*(L0 + L1*|g|)); then solve the quadratic inequality.
+  {
+    name: 'l0l1-missing-term',
+    assumes: ['generalized-smooth(L0, L1)', 'bounded-below'],
+    method: 'x+ = x - ∇f(x)/(2*(L0 + L1*|∇f(x)|))',
+    claim: 'min_{j<k} |∇f(x_j)| <= # when k >= 1',
+    wrong: '2*sqrt(L0*Delta/k)',
+    right: '2*sqrt(L0*Delta/k) + 4*L1*Delta/k',
+  },
+  // f = |x| on [-10, 10] from 0.1, with noise ±10, eta = 1 and T = 2. The textbook proof has E|g(x)|^2 <= G^2 + sigma2.
+  {
+    name: 'set-missing-variance',
+    assumes: ['convex', 'lipschitz(G)@set', 'unbiased', 'bounded-variance(sigma2)'],
+    method: 'x+ = proj(x - eta*g(x))',
+    where: ['eta > 0'],
+    claim: 'E[f(mean_{j<T} x_j) - f*] <= D^2/(2*eta*T) + eta*(#)/2',
+    wrong: 'G^2',
+    right: 'G^2 + sigma2',
+  },
+  // Noise ±3*sigma with total probability 3^(-p), for p = 1.2 and c = 2.9. The repair is Markov's inequality.
+  {
+    name: 'heavy-tailed-chebyshev',
+    assumes: ['unbiased', 'noise-moment(p, sigma)'],
     method: SGD,
-    where: ['eta = 1/(rho*L)'],
-    claim: 'E[|x_k - x*|^2] <= (1 - mu/(rho*L))^(#)*D^2',
-    wrong: '2*k',
-    right: 'k',
+    where: ['eta > 0', '1 < p <= 2', 'c >= 1'],
+    claim: 'P[|x_1 - x_0 + eta*∇f(x_0)| > c*eta*sigma] <= 1/c^#',
+    wrong: '2',
+    right: 'p',
   },
-  // f_1 = 2*x^2 and f_2 = f_3 = f_4 = 0. With smooth components, each step is nonexpansive and fixes x*.
+  // f = x^2/2 from 1, with noise ±1.1. For the repair, a stochastic gradient v has <g, v>/|v| >= |v| - |v - g|, whose
+  // expectation is at least |g| - sigma.
   {
-    name: 'smooth-on-average',
-    assumes: ['finite-sum(n)', 'convex@each', 'interpolation', '#'],
-    method: 'i ~ 1..n; x+ = x - ∇f_i(x)/L',
-    claim: 'E[|x - x*|^2] <= D^2',
-    wrong: 'smooth(L)',
-    right: 'smooth(L)@each',
+    name: 'normalized-noise',
+    assumes: ['smooth(L)', 'unbiased', 'noise-moment(p, sigma)'],
+    method: 'x_{k+1} = x_k - eta*g_k/|g_k|',
+    where: ['eta > 0', '1 < p <= 2'],
+    claim: 'E[f(x_1) - f(x_0) + eta*|∇f(x_0)|] <= #*eta*sigma + L*eta^2/2',
+    wrong: '1/2',
+    right: '1',
   },
-  // f_1 = x^2/2 and f_2 = -0.4*x^2. For the repair, the left side is at most L^2*|e|^2 <= 2*L^2*gap/mu.
+  // f = x^2/2, where the stochastic gradient is 4x with probability 1/4 and 0 otherwise. The descent lemma lowers E[f]
+  // by eta*(1 - eta*L*rho/2)*|g|^2.
   {
-    name: 'non-convex-components',
-    assumes: ['finite-sum(n)', 'smooth(L)@each', 'strongly-convex(mu)'],
+    name: 'strong-growth-step-size',
+    assumes: ['smooth(L)', 'unbiased', 'strong-growth(rho)', 'bounded-below'],
+    method: 'x+ = x - 2*g(x)/(#*L)',
+    claim: 'E[gap] <= Delta',
+    wrong: 'sqrt(rho)',
+    right: 'rho',
+  },
+  // f_1 = 2*x^2 and f_2 = f_3 = f_4 = 0, so L = 2. Each component is convex and sqrt(n)*L-smooth, hence cocoercive.
+  {
+    name: 'mean-squared-smoothness',
+    assumes: ['finite-sum(n)', 'convex@each', 'mean-squared-smooth(L)', 'minimizer'],
     claim: 'mean_i |∇f_i(x) - ∇f_i(x*)|^2 <= 2*#*gap',
     wrong: 'L',
-    right: 'L^2/mu',
+    right: 'sqrt(n)*L',
   },
-  // f = r^2/2*(1 + sin(100*angle)/10). For the repair, expand the square and use both hypotheses.
+  // f' is odd and goes through (0, 0), (1, 1), (1.01, 0.02), then is constant, and x_0 = 1.02. A step lowers |e|^2 by
+  // at least |g|^2/L^2.
   {
-    name: 'secant-error-bound',
-    assumes: ['<∇f(x), x - x*> >= mu*|x - x*|^2', '|∇f(x)| <= L*|x - x*|'],
-    method: 'x+ = x - #*∇f(x)',
-    claim: '|x+ - x*|^2 <= (1 - mu^2/L^2)*|x - x*|^2',
-    wrong: '1/L',
-    right: 'mu/L^2',
-  },
-  // f = max(0, 2x - 2, -x - 1/2) from 1.01. The class has <g, e> >= gap + |g|^2/(2L), so the gaps sum to L*D^2/2.
-  {
-    name: 'upper-growth-last-iterate',
-    assumes: ['convex', 'f(x) - f* <= L/2*|x - x*|^2'],
+    name: 'star-cocoercive-last-iterate',
+    assumes: ['|∇f(x)|^2 <= L*<∇f(x), x - x*>'],
     method: STEP,
-    claim: 'f(#) - f* <= L*D^2/(2*(k + 1))',
-    wrong: 'x_k',
-    right: 'mean_{j<=k} x_j',
+    where: ['L > 0'],
+    claim: '# <= L^2*D^2/(k + 1)',
+    wrong: '|∇f(x_k)|^2',
+    right: 'min_{j<=k} |∇f(x_j)|^2',
   },
 ];

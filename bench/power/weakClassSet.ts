@@ -1,9 +1,10 @@
 /**
- * The development set: twenty false claims in classes with few scenarios, each with its repair. They are
- * model-labelled, and were seen while the search was developed.
+ * The development set: forty false claims in classes with few scenarios, each with its repair. They are
+ * model-labelled, and were seen while the search was developed. Twenty of them are in weakClassWitnessedSet.ts.
  */
 
 import { hoelder, type Pair, SGD, STEP } from './weakClassPair.js';
+import { WITNESSED_PAIRS } from './weakClassWitnessedSet.js';
 
 const MONOTONE = '<∇f(x+) - ∇f(x), x+ - x>';
 
@@ -29,4 +30,5 @@ export const DEVELOPMENT_PAIRS: readonly Pair[] = [
   { name: 'dissimilarity', assumes: ['finite-sum(n)', 'dissimilarity(z)'], claim: 'mean_i |∇f_i(x)|^2 <= |∇f(x)|^2 + #*z', wrong: '0.8', right: '1' },
   { name: 'expected-smoothness', assumes: ['finite-sum(n)', 'expected-smoothness(L)', 'variance-at-minimizer(s)'], claim: 'mean_i |∇f_i(x)|^2 <= #*(2*L*gap + s)', wrong: '1.5', right: '2' },
   { name: 'star-convex', assumes: ['lipschitz(G)', '<∇f(x), x - x*> >= f(x) - f*'], claim: '# >= 0', wrong: MONOTONE, right: '|x - x*|^2 - 2*eta*gap + eta^2*G^2 - |x+ - x*|^2' },
+  ...WITNESSED_PAIRS,
 ];
