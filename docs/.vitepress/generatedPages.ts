@@ -5,6 +5,6 @@ import { basename } from 'node:path';
 export function generatedPage(path: string): string | undefined {
   if (path.endsWith('.ipynb')) return `/notebooks/${basename(path, '.ipynb')}.md`;
   if (path === '../src/cli/outputs.ts') return '/reference/schemas.md';
-  if (/^\.\.\/src\/\w+\.ts$/.test(path)) return `/reference/api/${basename(path, '.ts')}.md`;
+  if (/^\.\.\/src\/[\w-]+\.ts$/.test(path)) return `/reference/api/${basename(path, '.ts')}.md`;
   return undefined;
 }
