@@ -66,6 +66,16 @@ it('tests quadratic growth with the nearest minimizer on functions that are not 
   expect([verdictFor('(1 - mu/L)^2'), verdictFor('1/(1 + mu/L)')]).toEqual(['violated', 'holds']);
 });
 
+it('passes a true claim whose left side overflows just before its bound, on data', { tags: 'release' }, () => {
+  const subject = theorem({
+    assumes: ['finite-sum(n)', 'convex@each', 'mean-squared-smooth(L)', 'minimizer'],
+    method: 'x+ = x - eta*∇f(x)',
+    where: ['eta > 0'],
+    claim: 'mean_i |∇f_i(x) - ∇f_i(x*)|^2 <= 2*sqrt(n)*L*gap',
+  });
+  expect(check(subject).verdict).toBe('holds');
+});
+
 describe('bounded gradients on a set', () => {
   it('refute a bound on projected SGD that fails at the first step', () => {
     const { verdict } = quickly({

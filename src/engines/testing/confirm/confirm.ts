@@ -512,7 +512,7 @@ const LARGEST_ROOT = 1e150;
 
 /**
  * Returns a test of whether an excess is within the float64 error on the scale of a run, however large its ratio is.
- * A NaN is such an error once the run has diverged to the end of the range of float64.
+ * Once the run has diverged to the end of the range of float64, so is a NaN, or an overflow next to a huge bound.
  */
 function negligibleExcessTest(
   runner: TestRunner,
@@ -531,7 +531,8 @@ function negligibleExcessTest(
   const huge = records.find(({ comparison: { left } }) => Number.isFinite(left) && Math.abs(left) >= LARGEST_ROOT);
   return ({ comparison: { left, right, ratio }, at: { k = 0 } }) => {
     const excess = Math.abs(left - right);
-    if (Number.isNaN(excess)) return huge?.at.k !== undefined && k >= huge.at.k;
+    const isLost = Number.isNaN(excess) || (excess === Infinity && Math.abs(right) >= LARGEST_ROOT);
+    if (isLost) return huge?.at.k !== undefined && k >= huge.at.k;
     if (excess < spacing * (EXTERNAL_ULPS * magnitude + EXTERNAL_ULPS_PER_STEP * k * Math.abs(right))) return true;
     if (claim.is === '=') return false;
     const relativeError = ratio > 1 + FLOAT_MARGIN ? dataError : ACCUMULATED_ERROR;
