@@ -75,8 +75,20 @@ export function checkHypotheses<T>(generator: InstanceGenerator<T>, value: unkno
   }
 }
 
+/** A value that a generator does not accept. */
+export class RejectedValue extends InstanceError {
+  constructor(
+    where: string,
+    readonly expected: string,
+    received: string,
+  ) {
+    super({ where, expected, received });
+    this.name = InstanceError.name;
+  }
+}
+
 function reject(path: string, expected: string, received: string): never {
-  throw new InstanceError({ where: path, expected, received });
+  throw new RejectedValue(path, expected, received);
 }
 
 function rejectRange(where: string, expected: string, min: number, max: number): never {

@@ -2,6 +2,7 @@
 
 import { seriesOf } from '../../api/experiments/seriesData.js';
 import { BoundlabError, UnsupportedError } from '../../common/errors.js';
+import { abortingAfter, WORK_PER_SECOND } from '../../common/work.js';
 import type { TestCase } from '../../model/simulation/setup/testCase.js';
 import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
 import { type Slider, valueAt } from './control.js';
@@ -25,14 +26,16 @@ interface Options {
 }
 
 const POINTS = 21;
+const WORK_PER_POINT = 0.25 * WORK_PER_SECOND;
 
-/** Computes a sweep. Values at which the test case cannot be run are omitted. */
+/** Computes a sweep. Values at which the test case cannot be run, or takes long, are omitted. */
 export function sweepOf(underTest: TheoremUnderTest, testCase: TestCase, control: Slider, options: Options): Sweep {
   const grid = Array.from({ length: POINTS }, (_, i) => valueAt(control, i / (POINTS - 1)));
   // The grid can miss a violation that occurs only near the current value.
   const positions = [...grid, control.value].sort((a, b) => a - b);
   const rows = [...new Set(positions)].flatMap((value) => {
-    const point = rowAt(underTest, withControlValues(underTest, testCase, { [control.key]: value }), options);
+    const changed = withControlValues(underTest, testCase, { [control.key]: value });
+    const point = abortingAfter(WORK_PER_POINT, () => rowAt(underTest, changed, options))?.value;
     return point ? [{ value, ...point }] : [];
   });
   return {

@@ -108,3 +108,26 @@ describe('Session', () => {
     expect(reply).toMatchObject({ kind: 'failure', number: 7, message: expect.stringContaining('gd/none') });
   });
 });
+
+describe('a point that cannot be run', () => {
+  const replyAt = (theorem: string, controlValues: Record<string, number>) =>
+    session.answer({ number: 1, theorem, seed: 1, runs: 20, claim: 0, isBrief: true, controlValues });
+
+  it('names the condition that the example needs, without its data', () => {
+    expect(replyAt('gd/barzilai-borwein-quadratic', { 'own.a spread': 1 })).toMatchObject({
+      message: 'the example needs h_d > h_1.',
+    });
+  });
+
+  it('names a parameter that has no value once', () => {
+    expect(replyAt('momentum/heavy-ball-strongly-convex', { 'parameters.h': 2.2 })).toMatchObject({
+      dropped: ['h = 2.2, not in (0, 1]', 'β is not a finite number'],
+    });
+  });
+
+  it('gives up a computation that would take minutes', { tags: 'release' }, () => {
+    expect(replyAt('model-compression/quantization-low-precision-gd-floor', { 'objective d': 8 })).toMatchObject({
+      message: expect.stringContaining('too long'),
+    });
+  });
+});

@@ -1,4 +1,8 @@
+import { countWork } from 'boundlab/internal';
 import { addScaled, outcomes, sum, tabulate } from 'boundlab/math';
+
+/** The counted work of one move. The reachable points can multiply, so a caller must be able to interrupt the walk. */
+const WORK_PER_MOVE = 100;
 
 type Point = readonly number[];
 /** Of one coordinate: by how many cells it moves at least, and the probability that it moves by `further` more. */
@@ -18,6 +22,7 @@ export function gridWalk(
   let law = [{ cells: start.map(() => 0), chance: 1 }];
   const means: number[] = [];
   return tabulate(T, (k) => {
+    countWork(WORK_PER_MOVE * law.length * choices.length);
     const next = new Map<number | string, (typeof law)[number]>();
     const quantities = law.map(({ cells, chance }) => {
       const { quantity, moves } = at(addScaled(start, spacing, cells));

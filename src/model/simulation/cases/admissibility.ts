@@ -1,7 +1,7 @@
 /** Decides whether a test case satisfies the hypotheses of a theorem. */
 
 import { extensibleCopy } from '../../../common/records.js';
-import { compile, evaluate, freeSymbols } from '../../../language/ir/formula.js';
+import { compile, evaluate, freeSymbols, soleSymbol } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import { userName } from '../../../language/ir/symbols.js';
 import { formulaText } from '../../../language/print/formula.js';
@@ -69,7 +69,8 @@ function* undefinedMethodParameters(
     const symbols = freeSymbols(formula);
     if (!symbols.every((symbol) => symbol in firstIterations[0])) continue;
     const values = firstIterations.map(compile(formula, floatField));
-    if (!values.some(Number.isFinite))
+    // A parameter of the theorem is reported with its rule.
+    if (!values.some(Number.isFinite) && !Object.hasOwn(theorem.parameters, soleSymbol(formula) ?? ''))
       yield { hypothesis: name, text: `${name} = ${formulaText(formula, theorem.notation)} = ${values[1]}` };
     // So is a method that takes L itself and divides by it. Any other value outside a domain is an error in the
     // theorem.
@@ -136,7 +137,7 @@ export function describeRuleViolation(
   x: number,
   value: (formula: Expr) => number,
 ): string | undefined {
-  if (!Number.isFinite(x)) return `${name} = ${x}`;
+  if (!Number.isFinite(x)) return `${name} is not a finite number`;
   if (rule.kind === 'choice')
     return rule.values.includes(x) ? undefined : `${name} = ${x}, not one of ${rule.values.join(', ')}`;
   if (rule.kind === 'formula') return brokenDefinition(name, rule, x, value);
