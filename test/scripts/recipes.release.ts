@@ -61,7 +61,7 @@ describe.runIf(IS_POSIX)('the recipes', { timeout: 900_000 }, () => {
   });
 
   it('pass the type check, the audit of the scenario and the comparison with the pseudocode', () => {
-    copy.expectSuccess('npx tsc --singleThreaded');
+    copy.expectSuccess('npm run -s types');
     const output = copy.expectSuccess('npm run test:all -- survey/scenarios survey/methods --reporter verbose');
     for (const name of ['two-scales', 'Double gradient step']) expect(output).toContain(name);
   });
