@@ -14,10 +14,12 @@ const pick = (sign: 1 | -1): Apply => {
     );
 };
 
-/** Above 2^53, float64 has lost the last digits of an integer, which determine its remainder. */
+/** Above 2^53 the remainder is NaN in float64, which has lost the last digits of an integer. */
 const remainder: Apply = (A, a, b) => {
-  if (typeof a === 'number' && Math.abs(a) > Number.MAX_SAFE_INTEGER) noteOverflow();
-  return A.sub(a!, A.mul(b!, A.floor(A.div(a!, b!))));
+  const hasDigits = typeof a !== 'number' || !(Math.abs(a) > Number.MAX_SAFE_INTEGER);
+  if (hasDigits) return A.sub(a!, A.mul(b!, A.floor(A.div(a!, b!))));
+  noteOverflow();
+  return A.of(Number.NaN);
 };
 
 /** x log(x/y), with 0 log 0 = 0. */

@@ -246,6 +246,16 @@ describe('an update rule on a finite sum', () => {
   ])('rejects %s', (method, message) => {
     expect(errorOf(() => sidesAt(2, { ...spec, method }))).toContain(message);
   });
+
+  it.each(['3^(k + 40)', '(k + 134217729)*(k + 134217729)'])('refuses the remainder of %s in float64', (large) => {
+    const method = `i = mod(${large}, 2) + 1; x+ = x - ∇f_i(x)/4`;
+    expect(errorOf(() => sidesAt(2, { ...spec, method }))).toContain('needs a number above 2^53 at iteration 0');
+  });
+
+  it('computes a remainder that is taken in each step', () => {
+    const method = 'j_0 = 1; j_{k+1} = mod(3*j_k, 2); i = j_k + 1; x_{k+1} = x_k - ∇f_i(x_k)/4';
+    expect(sidesAt(2, { ...spec, method }).left).toBeCloseTo(0.25 * 0.25, 12);
+  });
 });
 
 describe('an iterate that is not called x', () => {
