@@ -71,8 +71,10 @@ export function plainTheorem(entry: TheoremEntry): string {
     items.length === 0 ? '' : `<h2>${heading}</h2>${list(items)}`;
   return [
     `<h1>${escaped(title)}</h1><p class="summary">${entry.summaryHtml ?? escaped(summary)}</p>`,
-    ...claims.map((claim) => {
-      const { expected, summary: description, standing, derivation = '' } = claim;
+    ...claims.map((claim, i) => {
+      const { expected, summary: description, standing } = claim;
+      const isRepeated = claims.slice(0, i).some((earlier) => earlier.derivation === claim.derivation);
+      const derivation = isRepeated ? '' : (claim.derivation ?? '');
       const credit = escaped([description, standing].filter(Boolean).join(', '));
       return `${plainStatement(claim, expected === 'violated')}<p><small>${credit}</small></p>${derivation}`;
     }),

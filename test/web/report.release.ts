@@ -7,6 +7,7 @@ import { formulaText } from '../../src/language/print/formula.js';
 import { prose } from '../../src/output/statement/prose.js';
 import { reportData, theoremEntries } from '../../src/web/data/assemble.js';
 import { firstClaim } from '../../src/web/data/data.js';
+import { restoreParts, shareParts } from '../../src/web/data/sharedParts.js';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
 import { typesetProof } from '../../src/web/session/proof.js';
 import { check } from '../support/checkByTests.js';
@@ -85,8 +86,15 @@ describe('theoremEntries', () => {
     expect(JSON.stringify(theoremEntries({ ...input, ids }))).not.toMatch(/given the decay|f with a kink/);
   });
 
-  it('stays within 80 kB for any theorem', () => {
-    expect(Math.max(...entries.map(bytes))).toBeLessThan(80_000);
+  it('stores any theorem in at most 80 kB', () => {
+    expect(Math.max(...entries.map(shareParts).map(bytes))).toBeLessThan(80_000);
+  });
+
+  it('restores every stored theorem', () => {
+    for (const entry of entries)
+      expect(restoreParts(JSON.parse(JSON.stringify(shareParts(entry)))), entry.id).toEqual(
+        JSON.parse(JSON.stringify(entry)),
+      );
   });
 
   it('shows a theorem without a verdict as not checked, and a known false claim with its counterexample', () => {

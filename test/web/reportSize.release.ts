@@ -4,6 +4,7 @@ import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { compress } from '../../src/cli/pages/compress.js';
 import { reportData, searchTexts, theoremEntries } from '../../src/web/data/assemble.js';
+import { shareParts } from '../../src/web/data/sharedParts.js';
 import { onePage } from '../../src/web/onePage.js';
 import { encodeBase64, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.js';
 import { library } from '../support/library.js';
@@ -16,7 +17,7 @@ const entries = theoremEntries(input);
 it('compresses the entries of all theorems to at most 1.65 MB', () => {
   let size = 0;
   for (let i = 0; i < entries.length; i += THEOREMS_PER_BUNDLE)
-    size += encodeBase64(gzipSync(toColumns(entries.slice(i, i + THEOREMS_PER_BUNDLE)))).length;
+    size += encodeBase64(gzipSync(toColumns(entries.slice(i, i + THEOREMS_PER_BUNDLE).map(shareParts)))).length;
   expect(size).toBeLessThan(1_650_000);
 });
 
