@@ -62,6 +62,8 @@ const SUSPECT_MEAN = 1.75;
 /** A run with an excess is shortened to this size, as long as its ratio stays above `CLEAR_EXCESS`. */
 const SHORT_RUN = 256;
 const CLEAR_EXCESS = 1.001;
+/** The number of problems that are tried in place of one whose excess needs a long run. */
+const NEIGHBORS = 32;
 /** A ratio above this fraction of the maximum ties with it. */
 const TIE = 0.999;
 
@@ -253,8 +255,23 @@ class ExplicitBoundTest {
         if (!half || half.overall < clear || half.size >= size) break;
         shortest = half;
       }
+    while (shortest.size > LONGEST_BLIND_RUN) {
+      const earlier = this.earlierMaximum(shortest);
+      if (!earlier || earlier.overall < clear || earlier.size >= shortest.size) break;
+      shortest = earlier;
+    }
     this.examined = this.search.measurements.length;
     return shortest;
+  }
+
+  /** Searches the neighborhood of a problem at the next shorter level of the horizon, where another may fail sooner. */
+  private earlierMaximum(late: Measurement): Measurement | undefined {
+    const direction = this.search.space.directions.find(({ key }) => key === HORIZON);
+    const level = Math.ceil(Math.log2(late.testCase.parameters.T) / 2) - 1;
+    if (!direction || level < 1 || this.isSolver) return undefined;
+    const profile: Profile = { direction, isOptional: false, maxima: [late], runnersUp: [] };
+    const limits = { ...this.budget, evaluations: NEIGHBORS, work: NEIGHBORS * late.size, isGlobal: false };
+    return this.search.extend(profile, level, limits) ? profile.maxima.at(-1) : undefined;
   }
 
   private sizesOf(measurements: readonly Measurement[]): TestedSizes {
