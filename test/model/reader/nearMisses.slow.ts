@@ -84,6 +84,12 @@ it('recognizes no near miss of a definition', () => {
   expect([...new Set(matches)].sort()).toEqual(EQUIVALENT.toSorted());
 });
 
+it('prints a condition that opens and closes like the call of a property', () => {
+  const where = ['f_i(x) + <∇f(x), y - x> <= f(y)'];
+  const defined = theorem({ method: 'x_{k+1} = x_k - ∇f(x_k)', where, claim: 'f(x_k) <= f(x_0)' });
+  expect(defined.reading().join('\n')).toContain(where[0]);
+});
+
 it('reads a theorem that assumes a near miss back from its reading', { tags: 'release' }, () => {
   const theorems = definitions.flatMap(mutantsOf).flatMap((text) => {
     try {

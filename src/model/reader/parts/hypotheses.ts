@@ -76,12 +76,16 @@ function withFrobeniusNorms(part: Part): Part {
 
 const PROPERTY = /^([\w-]+)(?:\((.*)\))?(?:@(\w+))?$/s;
 
+/** Tells `f_i(x) <= f(y)` from a property such as `smooth(1 if a < b else 2)`, whose relation is in brackets. */
+const hasOuterRelation = (text: string): boolean =>
+  splitList(text.replaceAll(/\\?[a-z]+|./g, (token) => (isCondition(token) ? ',' : token))).length > 1;
+
 /** @param standard - The assumption in standard form, such as `smooth(2*L)@each on the feasible set`. */
 export function assumptionPart(standard: string, isOfClaim: boolean, text = standard): Part {
   const { source } = splitQualifiers({ text: standard.trim(), where: 'assumes' });
   const shared = { text, isOfClaim, qualifier: standard.trim().slice(source.text.length) };
   const [, name, list, target = ''] = PROPERTY.exec(source.text) ?? [];
-  if (name === undefined || (isCondition(source.text) && !/^[\w-]{2,}\(/.test(source.text))) {
+  if (name === undefined || hasOuterRelation(source.text)) {
     const { holds, when } = checkCondition(source, undefined);
     return { ...shared, kind: 'inequality', holds, when };
   }
