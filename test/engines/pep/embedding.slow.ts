@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { familyOf } from '../../../src/api/catalog/areas.js';
 import { claimsWithPep } from '../../../src/engines/pep/evidence.js';
 import { attempts } from '../../../src/engines/pep/feasibility/attempts.js';
+import { embed } from '../../../src/engines/pep/feasibility/embed.js';
 import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
 import { stream } from '../../../src/numerics/random.js';
 import { library } from '../../support/library.js';
@@ -59,6 +60,15 @@ describe('every simulated run is feasible for the PEP', () => {
     const id = 'distributed/async-sgd-random-arrivals';
     const underTest = theoremUnderTest(id, library.theorems[id], library);
     expect(infeasibleRuns(underTest, 2, 1, 60)).toEqual({ seen: 60, infeasibilities: [] });
+  });
+
+  it('for an exact line search along a direction at whose end the gradient overflows', () => {
+    const id = 'momentum/conjugate-gradient-fletcher-reeves';
+    const instance = { rows: [[5, 5]], temperature: 0.05, center: [0, 0], start: [3, 1] };
+    const testCase = { instance: { objective: { scenario: 'convex/log-sum-exp', instance } }, parameters: { T: 1 } };
+    const underTest = theoremUnderTest(id, library.theorems[id], library);
+    const { infeasibility } = embed(underTest, testCase, 0, 1, { value: 2 ** 40, length: 2 ** -10 });
+    expect(infeasibility).toBeUndefined();
   });
 
   it('and nearly all folders have such runs', () => {

@@ -49,6 +49,11 @@ function bySlope({ objective: f, space }: ConcreteProblem): LineSearch {
     }
     if (compare(atLow, zero) <= 0) return zero;
     let atHigh = descentRate(high);
+    // At the end of a long direction, the gradient may overflow.
+    for (let n = 0; Number.isNaN(compare(atHigh, zero)) && compare(atLow, zero) > 0 && n < MAX_ITERATIONS; n++) {
+      high = mul(half, high);
+      atHigh = descentRate(high);
+    }
     for (let n = 0; compare(atHigh, zero) > 0 && n < MAX_ITERATIONS; n++) {
       [low, atLow, high] = [high, atHigh, add(high, high)];
       atHigh = descentRate(high);
