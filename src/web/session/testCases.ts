@@ -4,6 +4,7 @@
  */
 
 import { type Series, seriesOf } from '../../api/experiments/seriesData.js';
+import { maxOf } from '../../common/arrays.js';
 import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.js';
 import type { Ablation } from '../../model/definitions/theorem.js';
 import { AXES } from '../../model/problems/assumption.js';
@@ -205,9 +206,15 @@ function whereItFails(
     const other = changeTheorem(underTest, change);
     return testCases.map((testCase) => ({ underTest: other, testCase, isOfOtherClaim: isOther(change) > 0 }));
   });
-  const isViolated = (opened: OpenedTestCase): boolean =>
-    shortSeries(opened.underTest, opened.testCase, 0, FEW_RUNS)?.violated.includes(true) ?? false;
-  return candidates.length === 1 ? candidates[0] : (candidates.find(isViolated) ?? candidates[0]);
+  if (candidates.length === 1) return candidates[0];
+  // In a few runs an excess is often not significant, so the largest ratio decides if none is.
+  const ratios: number[] = [];
+  for (const opened of candidates) {
+    const series = shortSeries(opened.underTest, opened.testCase, 0, FEW_RUNS);
+    if (series?.violated.includes(true)) return opened;
+    ratios.push(Math.max(0, maxOf(series?.ratio.filter((ratio) => ratio > 0) ?? [])));
+  }
+  return candidates[ratios.indexOf(maxOf(ratios))];
 }
 
 /** Simulates a claim, or returns undefined if it cannot be evaluated. */
