@@ -6,10 +6,10 @@
  * interrupted run resumes.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { library } from '../../src/api/handbook.ts';
 import { checkWithLean, compilePrelude } from '../../src/api/node/lean.ts';
 import { leanFile } from '../../src/engines/proofs/lean/file.ts';
 import { exportClaim, isCurrent, provedClaims } from '../../src/engines/proofs/lean/records.ts';
-import { theorems } from '../../theorems/index.generated.ts';
 
 const SAMPLE_SIZE = 3;
 const FLAGS = ['--all', '--changed', '--write'];
@@ -42,7 +42,7 @@ function check({ id, claim, text, digest, reason }) {
 const args = process.argv.slice(2);
 const [all, changed, write] = FLAGS.map((flag) => args.includes(flag));
 const prefixes = args.filter((arg) => !FLAGS.includes(arg));
-const claims = provedClaims(theorems);
+const claims = provedClaims(library.theorems);
 const unknown = prefixes.find((prefix) => !claims.some(({ id }) => id.startsWith(prefix)));
 if (unknown) fail(`expected ${FLAGS.join(', ')} or the id of a theorem with a proof, got ${unknown}`);
 
@@ -65,7 +65,7 @@ function save() {
 
 let hasFailed = false;
 for (const { id, claim } of select()) {
-  const exported = exportClaim(id, theorems[id], claim);
+  const exported = exportClaim(id, library.theorems[id], claim);
   // The record of a claim that was only renamed or moved is still valid.
   const current =
     changed && [records.get(label(exported)) ?? [], stored].flat().find((record) => isCurrent(record, exported));
