@@ -27,6 +27,7 @@ const FORMS = {
     where: ['η_t = η/sqrt(t)', '0 < η <= 1/L', 't >= 1'],
     claim: 'f(x_t) <= f(x_1)',
   },
+  'a binomial coefficient in a sum': { where: ['n ∈ ℕ'], claim: 'sum_{j=0}^{n} binom(j, 2) <= n^3' },
   'any sequence': {
     assumes: CONVEX,
     method: 'x_{k+1} = x_k - eta_k*∇f(x_k)',

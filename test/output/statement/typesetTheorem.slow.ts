@@ -48,6 +48,7 @@ describe('typesetTheorem', () => {
     ['composite/proximal-gradient-strongly-convex', tex`\eta = \frac{\tilde{h}}{L}`],
     ['a schedule of a library method', tex`\eta_k = \frac{\eta}{\sqrt{k + 1}}`],
     ['a schedule with the letter of its constant', tex`\eta_t = \frac{\eta}{\sqrt{t}}`],
+    ['a binomial coefficient in a sum', tex`\prod_{\ell=1}^{2} \frac{j + 1 - \ell}{\ell}`],
     ['an assumption on h', tex`Let $h$ be $\mu$-strongly convex`],
     ['a function of other functions', 'Let $r$ be convex and $M$-smooth'],
     ['other letters', tex`Let $F$ be convex and $\beta$-smooth, and have a minimizer $w^\star$`],
