@@ -13,34 +13,35 @@ export default theorem({
     'd ∈ ℕ',
     'A, B, C, R, S ∈ ℝ^(d x d)',
     "Sigma = S*S'",
-    'error(U, V, W) = (I_d + W)*(I_d + V)*(I_d + U) - R',
-    'F(U, V, W) = |error(U, V, W)*S|_F^2',
+    'Z(U, V, W) = (I_d + W)*(I_d + V)*(I_d + U) - R',
+    'F(U, V, W) = |Z(U, V, W)*S|_F^2',
     'tau = max(|A|_2, |B|_2, |C|_2)',
     'least = min(|∇_U F(A, B, C)|_F, |∇_V F(A, B, C)|_F, |∇_W F(A, B, C)|_F)',
   ],
   symbols: {
     R: 'target matrix',
     Sigma: '$\\Sigma$ covariance of the inputs',
+    Z: 'error of the end-to-end matrix',
     F: 'excess risk',
     tau: '$\\tau$ largest spectral norm of a branch',
     least: 'smallest gradient norm of a layer',
   },
-  claim: 'least >= 2*(1 - tau)^2*lambdaMin(Sigma)*|error(A, B, C)|_F when tau < 1',
+  claim: 'least >= 2*(1 - tau)^2*lambdaMin(Sigma)*|Z(A, B, C)|_F when tau < 1',
 
   source: 'hardt2017, Theorem 2.2',
   provenance: { published: 'hardt2017, proof of Theorem 2.2', versionRead: 'the submission to ICLR 2017' },
 
   proofIdea:
-    'The gradient in a layer is $2E\\Sigma$ for the error $E$, multiplied on both sides by the other layers. Each ' +
+    'The gradient in a layer is $2Z\\Sigma$ for the error $Z$, multiplied on both sides by the other layers. Each ' +
     'of them has singular values of at least $1 - \\tau$.',
 
   tightness: { ratio: 1, on: scalarLayers(-0.5) },
   mutants: {
-    '2*(1 - tau)*lambdaMin(Sigma)*|error(A, B, C)|_F': {
+    '2*(1 - tau)*lambdaMin(Sigma)*|Z(A, B, C)|_F': {
       counterexample: scalarLayers(-0.5),
       reason: 'replaces (1 - tau)^2 by 1 - tau, the factor for two layers',
     },
-    'least >= 2*lambdaMin(Sigma)*|error(A, B, C)|_F/100': {
+    'least >= 2*lambdaMin(Sigma)*|Z(A, B, C)|_F/100': {
       counterexample: scalarLayers(-0.99),
       reason: 'claims a constant that does not depend on tau, although the plain network has a saddle at 0',
     },

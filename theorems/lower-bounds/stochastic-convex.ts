@@ -13,7 +13,7 @@ export default theorem({
   where: {
     delta: '1/(2*sqrt(T))',
     'p(s)': '(1 + s*delta)/2',
-    'risk(s)': 'delta*G*R*sum_{j=0}^{T} T!/(j!*(T - j)!)*p(s)^j*p(-s)^(T - j)*(1 + s*(a_j if j > 0 else b))',
+    'r(s)': 'delta*G*R*sum_{j=0}^{T} binom(T, j)*p(s)^j*p(-s)^(T - j)*(1 + s*(a_j if j > 0 else b))',
   },
   symbols: {
     T: 'number of stochastic gradients',
@@ -23,9 +23,9 @@ export default theorem({
     b: 'mean output if no gradient is positive, in units of R',
     delta: '$\\delta$ slope of the function, in units of G',
     p: 'probability of a positive gradient if the sign is s',
-    risk: 'expected optimality gap if the sign is s',
+    r: 'expected optimality gap if the sign is s',
   },
-  claim: 'max(risk(1), risk(-1)) >= G*R/(4*sqrt(T))',
+  claim: 'max(r(1), r(-1)) >= G*R/(4*sqrt(T))',
 
   source: ['nemirovski1983', 'agarwal2012'],
   provenance: {
