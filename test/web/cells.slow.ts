@@ -77,8 +77,8 @@ describe.skipIf(!browser)('the page of the stored survey', () => {
     for (const [{ method, setting, rate }, link] of links) {
       const { name } = surveyRows[method];
       await go(link);
-      await soon(textOf('main:has(.whose) .crumbs')).toContain(`› ${name}`);
-      await soon(textOf('main:has(.whose) .crumbs')).toMatch(new RegExp(`› ${COLUMNS[setting].name}$`));
+      await soon(textOf('main:has(.credit) .crumbs')).toContain(`› ${name}`);
+      await soon(textOf('main:has(.credit) .crumbs')).toMatch(new RegExp(`› ${COLUMNS[setting].name}$`));
       const headings = await page.locator('.rates h2').allTextContents();
       const ofCells = headings.filter((heading) => heading.startsWith('A stored rate: '));
       expect(ofCells, link).toEqual(rate ? [`A stored rate: ${name}, ${SETTINGS[setting]}`] : []);
@@ -103,7 +103,7 @@ describe.skipIf(!browser)('the page of the stored survey', () => {
     await open('stored.html', '#/');
     const cell = page.locator('a.cell[href$="cell=adam%3Aconvex"]');
     await cell.press('Enter');
-    await page.locator('.whose').waitFor();
+    await page.locator('.credit').waitFor();
     await page.goBack();
     await soon(() => cell.evaluate((element) => element.matches(':focus'))).toBe(true);
   });

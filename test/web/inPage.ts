@@ -82,7 +82,9 @@ export const firstScreens = (ids: readonly string[]): string => `(async () => {
     location.hash = '#/theorem/' + id;
     while (text('footer .mono') !== id || !document.querySelector('.stage svg')) await new Promise(requestAnimationFrame);
     const figure = document.querySelector('.stage svg');
-    const ends = [...document.querySelectorAll('.sentence, .claim .formula, .credit')].map((element) => element.getBoundingClientRect().bottom);
+    // A lemma that explains the proof is a second statement, further down.
+    const parts = [document.querySelector('.credit'), ...document.querySelector('.claim').querySelectorAll('.sentence, .formula')];
+    const ends = parts.map((element) => element.getBoundingClientRect().bottom);
     all.push({
       id,
       sentence: text('.claim'),

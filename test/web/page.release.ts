@@ -171,8 +171,8 @@ const VIEWS = [
 
 /** For views that resemble an earlier one, the parts that differ. */
 const DIFFERS: Readonly<Record<string, string>> = {
-  [`#/theorem/${SINGLE}`]: '.claim, .whose, .answers, .stage',
-  [`#/theorem/${ERRATUM}`]: '.claim, .whose, .answers, .stage',
+  [`#/theorem/${SINGLE}`]: '.credit, .claim, .small-chips, .answers, .stage',
+  [`#/theorem/${ERRATUM}`]: '.credit, .claim, .small-chips, .answers, .stage',
 };
 
 /** The accessibility rules of axe whose result can depend on the width. */
@@ -188,7 +188,7 @@ async function openWhole(hash: string, viewport = DESKTOP): Promise<void> {
 }
 
 const isNoFunction = (word: string): boolean =>
-  !/^(min|max|sup|exp|log|mod|Var|det|diag|rank|sign|sort|(arc)?(sin|cos|tan)h?)$/.test(word);
+  !/^(min|max|sup|exp|log|mod|Var|det|diag|pinv|expm|rank|sign|sort|(arc)?(sin|cos|tan)h?)$/.test(word);
 
 describe.skipIf(!browser)('the acceptance criteria of the page', () => {
   it('1. breaks a theorem on the first screen with one press, or by nine keys', async () => {
@@ -446,7 +446,7 @@ describe.skipIf(!browser)('the page of a theorem', () => {
     for (const { id, sentence, source, statementEnds, description: words, figureName } of screens) {
       const { method, assumptions, claims } = theorems[id];
       expect(sentence, id).toMatch(assumptions.length > 0 ? /Let / : /Then|^Given /);
-      if (method) expect(sentence, id).toMatch(/[Rr]un .*Then|follow.*Then/s);
+      if (method) expect(sentence, id).toMatch(/([Rr]un |follow|Take any points).*Then/s);
       expect(source, id).toMatch(/\w.*\. Cite it/);
       expect(statementEnds, id).toBeLessThanOrEqual(TALL.height);
       expect(words.filter(isNoFunction), id).toEqual([]);
@@ -590,7 +590,7 @@ describe.skipIf(!browser)('the search field', () => {
     const top = (await link.boundingBox())!.y;
     expect(await page.evaluate('scrollY')).toBeGreaterThan(DESKTOP.height);
     await link.click();
-    await page.locator('.claim').waitFor();
+    await page.locator('.claim').first().waitFor();
     await soon(() => page.evaluate('scrollY')).toBe(0);
     await page.goBack();
     await soon(async () => Math.abs((await link.boundingBox())!.y - top)).toBeLessThan(5);
