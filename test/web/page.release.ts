@@ -582,6 +582,15 @@ describe.skipIf(!browser)('the search field', () => {
     }
   });
 
+  it('keeps the focus while a view is loading', async () => {
+    await open('#/break');
+    await page.keyboard.press('/');
+    await open('#/false');
+    await soon(() => page.title()).toContain('Known false claims');
+    expect(await page.evaluate('document.activeElement.type')).toBe('search');
+    await page.getByRole('searchbox').blur();
+  });
+
   it('lists results with symbols instead of words, and restores its scroll position', async () => {
     await open('#/search?q=gradient');
     expect((await page.evaluate<string[]>(wordsIn('.theorems'))).filter(isNoFunction)).toEqual([]);
