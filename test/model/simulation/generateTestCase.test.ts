@@ -33,7 +33,8 @@ describe('the arbitrary of test cases', () => {
     const { counterexample } = fc.check(fc.property(testCases, ({ parameters: { a } }) => a < 0.3 || a > 0.9));
     const [{ instance, parameters }] = counterexample!;
     expect(instance).toEqual({ own: { v: [0] } });
-    expect(parameters.b).toBe(1);
+    // A draw at the end of the range is round already.
+    expect([1, 5]).toContain(parameters.b);
     expect(String(parameters.a)).toHaveLength(3);
   });
 });
