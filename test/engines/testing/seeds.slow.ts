@@ -29,6 +29,8 @@ describe('a true theorem with a seed that once gave a wrong verdict', () => {
     ['a wrong variant whose condition no first test case meets', 'landscape/smooth-bad-minimum', 23549011],
     ['a mean far below its bound, of infinite variance', 'local/nonconvex-identical', 13449536],
     ['a line search that has arrived, on a problem known in float64 only', 'gd/armijo-backtracking', 21951531],
+    ['a square that underflows in a long run', 'adaptive/momo-projection', 20270110],
+    ['a NaN after convergence, on a problem known in float64 only', 'landscape/one-relu-unit', 20270110],
   ])('%s', (_, id, seed) => {
     // Random streams depend on the id, so a seed reaches its hard case only under this id.
     const theorem = library.theorems[CURRENT_IDS[id] ?? id];

@@ -502,7 +502,7 @@ function decideInFloat64(
   if (refuting) return violated(refuting, refuting.comparison, mode, { digits: FLOAT_DIGITS });
   if (isRounding) return { outcome: 'holds' };
   const notFinite = applicable.find(({ comparison }) => comparison.outcome === 'undefined');
-  if (notFinite) return { outcome: 'unknown', reason: undefinedReason(notFinite, claim) };
+  if (notFinite) return { outcome: 'unknown', reason: undefinedReason(notFinite, claim), isUndefined: true };
   if (remaining.length === 0) return { outcome: 'holds' };
   return { outcome: 'unknown', reason: `attained to float64 rounding; not decided further: ${cause.message}` };
 }

@@ -115,9 +115,10 @@ export function testBySampling(
     const suspect = outcome.verdict === 'violated' ? cells[outcome.cell] : undefined;
     const confirmation = suspect && confirmViolation(runner, claim, suspect);
     if (confirmation !== 'rounding error') {
-      const isDecisive = confirmation?.violation || (confirmation && !cells.some(({ hasNaN }) => hasNaN));
+      const hasNaN = cells.some((cell) => cell.hasNaN);
+      const isDecisive = confirmation?.violation || (confirmation && !hasNaN);
       const result = isDecisive ? confirmation : resultOfStates(cells, total, rho, isSelected);
-      return { testMethods, ...evidenceOf(runner, cells, outcome), ...result };
+      return { testMethods, hasNaN, ...evidenceOf(runner, cells, outcome), ...result };
     }
     cells = cells.filter((cell) => cell !== suspect);
   }

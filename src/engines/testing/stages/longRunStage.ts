@@ -10,16 +10,14 @@ import { mapWithinBudget, withBudget } from '../../../common/work.js';
 import { userName } from '../../../language/ir/symbols.js';
 import type { Claim } from '../../../model/definitions/claim.js';
 import type { Theorem } from '../../../model/definitions/theorem.js';
-import { comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
 import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
 import { MAX_TESTS } from '../../../model/simulation/samplingSchedule.js';
 import { isOfFamily } from '../../../model/simulation/setup/hypotheses.js';
-import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
+import type { TestCase } from '../../../model/simulation/setup/testCase.js';
 import { writtenText } from '../../../model/simulation/text/describe.js';
-import { FLOAT_SLACK } from '../../../model/simulation/tolerances.js';
 import { hash } from '../../../numerics/random.js';
 import type { Decision } from '../confirm/confirm.js';
-import { doubtfulAssumptionOn } from '../confirm/hypothesisGate.js';
+import { isArtifact } from '../longRuns/artifacts.js';
 import { extendedLengths } from '../longRuns/computations.js';
 import { findMeanSquareSuspect } from '../longRuns/meanSquare.js';
 import { findShortSuspect } from '../longRuns/shortRuns.js';
@@ -124,18 +122,6 @@ function confirmLongRun({ underTest, seed, effort }: TestRunner, claim: Claim, t
     if (!(error instanceof BrokenMeasurement)) throw error;
     return { outcome: 'unknown', reason: `the sampling bound fails: ${error.problem}` };
   }
-}
-
-/** Tests whether the length of a run explains why it is undecided, even if the claim is true. */
-function isArtifact(runner: TestRunner, claim: Claim, testCase: TestCase, isUndefined = false): boolean {
-  // A long run leaves the region in which the constant of a hypothesis was estimated.
-  if (doubtfulAssumptionOn(runner.underTest, testCase.instance)) return true;
-  if (!isUndefined || claim.is !== '<=') return false;
-  // It can also converge in every precision, and then divide 0 by 0.
-  const entry: LabeledTestCase = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' };
-  const records = attemptFarOut(() => comparisonRecords(runner, claim, entry, { run: 0, mode: 'every-run' })) ?? [];
-  const sizes = records.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
-  return sizes.some((size) => size < FLOAT_SLACK * sizes[0]) && sizes.at(-1)! < sizes[0];
 }
 
 function sizesOf(theorem: Theorem, { testCase: { instance, parameters }, workers, inverseGap }: Trial): TestedSizes {

@@ -60,6 +60,8 @@ export interface ClaimEvidence extends Pick<ClaimVerdict, 'randomProblems'> {
   /** The number of sampled comparisons that decided nothing. */
   readonly discarded?: ClaimVerdict['undecided'];
   readonly tallies: ReadonlyMap<string, ScenarioTally>;
+  /** Whether a side was NaN in a sampled run. */
+  readonly hasNaN?: boolean;
   readonly sampled?: {
     readonly logE: number;
     readonly runs: number;

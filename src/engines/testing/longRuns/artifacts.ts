@@ -1,0 +1,54 @@
+/**
+ * Recognizes long runs that are undecided because of their length, even if the claim is true.
+ *
+ * Take a step with the factor 1/|d|^2, where the average d of the gradients decays like 0.03^k at a minimizer. In
+ * float64, |d|^2 is 0 within a few hundred steps, and the iterate becomes NaN. With 60 digits it stays where it is.
+ * A run that really diverges can also end in NaN in float64, but with 60 digits it exceeds its bound.
+ */
+
+import { abortingAfter } from '../../../common/work.js';
+import type { Claim } from '../../../model/definitions/claim.js';
+import { type ComparisonRecord, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
+import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
+import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
+import { FLOAT_SLACK } from '../../../model/simulation/tolerances.js';
+import { doubtfulAssumptionOn } from '../confirm/hypothesisGate.js';
+import { attemptFarOut } from '../proposals/attempt.js';
+import { confirmationLimit } from '../verdict/budget.js';
+
+/** The number of random runs in which a NaN is looked for. A rarer one remains unexplained. */
+const RUNS = 16;
+
+const isNaNRecord = ({ comparison }: ComparisonRecord): boolean => comparison.outcome === 'undefined';
+
+/** Tests whether the length of a run explains why it is undecided. */
+export function isArtifact(runner: TestRunner, claim: Claim, testCase: TestCase, isUndefined = false): boolean {
+  // A long run leaves the region in which the constant of a hypothesis was estimated.
+  if (doubtfulAssumptionOn(runner.underTest, testCase.instance)) return true;
+  if (!isUndefined) return false;
+  const entry: LabeledTestCase = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' };
+  const recordsOf = (run: number): ComparisonRecord[] =>
+    attemptFarOut(() => comparisonRecords(runner, claim, entry, { run, mode: 'every-run' })) ?? [];
+  const isRandom = runner.isRandom(testCase);
+  for (let run = 0; run < (isRandom ? RUNS : 1); run++) {
+    const records = recordsOf(run);
+    const first = records.find(isNaNRecord);
+    if (first) return hasConverged(claim, records) || holdsPrecisely(runner, claim, first);
+  }
+  return !isRandom && hasConverged(claim, recordsOf(0));
+}
+
+/** A run can converge in every precision, and then divide 0 by 0. */
+function hasConverged({ is }: Claim, records: readonly ComparisonRecord[]): boolean {
+  const sizes = records.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
+  return is === '<=' && sizes.some((size) => size < FLOAT_SLACK * sizes[0]) && sizes.at(-1)! < sizes[0];
+}
+
+/** Repeats one comparison with 60 digits, whose exponents do not underflow. */
+function holdsPrecisely(runner: TestRunner, claim: Claim, record: ComparisonRecord): boolean {
+  const options = { run: record.run, mode: 'every-run', precision: '60 digits, snapped', only: [record] } as const;
+  const repeated = abortingAfter(confirmationLimit(runner.effort, false), () =>
+    attemptFarOut(() => comparisonRecords(runner, claim, record.entry, options)),
+  );
+  return repeated?.value?.[0]?.comparison.outcome === 'holds';
+}
