@@ -29,11 +29,8 @@ use_without_clone() {
   npx --offline boundlab survey gd --quiet --plot survey.html | tail -n 1
 }
 
-for version in ${NPM_VERSIONS:-10 $(npm --version) latest}; do (
-  packages=("npm@$version")
-  # The newest npm needs a newer Node.js than boundlab does.
-  [[ $version != latest || $(node -p 'parseInt(process.versions.node)') -ge 24 ]] || packages+=(node@24)
-  npm install --silent --no-audit --no-fund --prefix "$scratch/npm-$version" "${packages[@]}"
+for version in ${NPM_VERSIONS:-$(npm --version) latest}; do (
+  npm install --silent --no-audit --no-fund --prefix "$scratch/npm-$version" "npm@$version"
   PATH="$scratch/npm-$version/node_modules/.bin:$PATH"
   echo "npm $(npm --version), Node.js $(node --version)"
   new_project

@@ -1,10 +1,4 @@
-/** Copies records. */
-
-/**
- * Returns `{ ...record }` for a copy that will get more keys. In Node 20, every key that is added to a spread copy
- * creates a new hidden class, which takes ten times as long and slows down all code that reads the copy.
- */
-export const extensibleCopy = <T>(record: Readonly<Record<string, T>>): Record<string, T> => Object.assign({}, record);
+/** Reads and filters records. */
 
 /** Removes the fields that are undefined, which would hide others when spread. */
 export const withoutUndefined = <T extends object>(fields: T): T =>

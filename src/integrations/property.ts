@@ -48,6 +48,10 @@ type Phase = 'drawing' | 'shrinking' | 'shrinking a violation' | 'final';
 
 type Property = ReturnType<typeof fc.property<[TestCase]>>;
 
+/** The methods that a property has in a project with fast-check 4. */
+type Hooks = Record<'beforeEach' | 'afterEach', (hook: () => void) => void> &
+  Record<'runBeforeEach' | 'runAfterEach', () => void>;
+
 /**
  * Returns a theorem as a fast-check property: its claims hold on every test case that satisfies its hypotheses.
  *
@@ -82,8 +86,7 @@ export function property<Id extends string>(
   const arbitrary = asserted.length > 0 ? drawsOf(underTest, asserted) : undefined;
   // An O(...) claim or a claim without a test case leaves nothing to draw.
   if (!arbitrary) return fc.property<[TestCase]>(fc.constant({ instance: {}, parameters: {} }), () => subject.search());
-  // fast-check's types of the hooks have an overload that only words an error of the compiler.
-  return new TheoremProperty(subject, arbitrary) as fc.IProperty<[TestCase]> as Property;
+  return new TheoremProperty(subject, arbitrary);
 }
 
 function drawsOf(underTest: TheoremUnderTest, claims: readonly Claim[]): ClaimTestCases | undefined {
@@ -162,8 +165,8 @@ class Subject {
  * The property of a theorem. `fc.property` alone cannot express it, because the kind of a draw depends on its number,
  * which an arbitrary is not told.
  */
-class TheoremProperty implements fc.IProperty<[Draw]> {
-  private readonly plain: ReturnType<typeof fc.property<[Draw]>>;
+class TheoremProperty implements Property {
+  private readonly plain: ReturnType<typeof fc.property<[Draw]>> & Partial<Hooks>;
   private readonly examples: readonly TestCase[];
   private counts = { decided: 0, discarded: 0 };
   private phase: Phase = 'drawing';
@@ -192,13 +195,13 @@ class TheoremProperty implements fc.IProperty<[Draw]> {
     return this.plain.shrink(new fc.Value([testCaseOf(draw)], undefined));
   }
 
-  run(value: [Draw]): ReturnType<Property['run']> {
-    return this.plain.run(value);
+  run(...args: Parameters<Property['run']>): ReturnType<Property['run']> {
+    return this.plain.run(...args);
   }
 
   /** Chooses between an example, the search, and the random test case itself. */
   private drawAt(index: number | undefined, testCase: TestCase): Draw {
-    // With the option `unbiased`, fast-check does not number its draws. The first of them runs the search.
+    // With `unbiased`, fast-check does not number its draws. The first of them runs the search.
     if (index === undefined || index === SEARCH_DRAW) return { ...testCase, searchSeed: this.subject.seed };
     return index < Math.min(this.examples.length, SEARCH_DRAW) ? this.examples[index] : testCase;
   }
@@ -245,22 +248,22 @@ class TheoremProperty implements fc.IProperty<[Draw]> {
     return false;
   }
 
-  beforeEach(hook: fc.PropertyHookFunction): this {
-    this.plain.beforeEach(hook);
+  beforeEach(hook: () => void): this {
+    this.plain.beforeEach!(hook);
     return this;
   }
 
-  afterEach(hook: fc.PropertyHookFunction): this {
-    this.plain.afterEach(hook);
+  afterEach(hook: () => void): this {
+    this.plain.afterEach!(hook);
     return this;
   }
 
   runBeforeEach(): void {
-    this.plain.runBeforeEach();
+    this.plain.runBeforeEach!();
   }
 
   runAfterEach(): void {
-    this.plain.runAfterEach();
+    this.plain.runAfterEach!();
   }
 }
 

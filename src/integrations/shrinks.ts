@@ -5,5 +5,4 @@ import * as fc from 'fast-check';
 export type Shrinks<T> = ReturnType<fc.Arbitrary<T>['shrink']>;
 
 /** fast-check 4 needs its own streams, and version 5 takes iterators. */
-export const asShrinks = <T>(values: IterableIterator<fc.Value<T>>): Shrinks<T> =>
-  Object(fc).stream?.(values) ?? values;
+export const asShrinks = <T>(values: Shrinks<T>): Shrinks<T> => Object(fc).stream?.(values) ?? values;

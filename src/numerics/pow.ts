@@ -1,7 +1,7 @@
 /**
- * A power function that returns the same bits in every version of Node.js.
+ * A power function that returns the same bits on every system.
  *
- * Node.js 24 leaves `**` to the system's C library, and earlier versions do not. One different bit in a drawn test case
+ * Node.js leaves `**` to the system's C library, and browsers have their own. One different bit in a drawn test case
  * changes the course of a search. Here exp(y log x) is computed with a table of the roots 2^(j/256). A name that ends
  * in "tail" is the rounding error of the number without that ending.
  */
@@ -34,7 +34,7 @@ const MAX_SHIFT = 600;
 const POWERS_OF_TWO = Float64Array.from({ length: 2 * MAX_SHIFT + 1 }, (_, i) => 2 ** (i - MAX_SHIFT));
 
 /**
- * Computes `base ** exponent`, with the same result in every version of Node.js. Use it in scenarios and computations,
+ * Computes `base ** exponent`, with the same result on every system. Use it in scenarios and computations,
  * so that a seed gives the same verdict everywhere.
  *
  * @experimental

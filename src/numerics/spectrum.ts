@@ -147,7 +147,7 @@ function rowBasis(matrix: Rows, tolerance: number): number[][] {
  */
 function balance(matrix: Rows): Rows {
   const rows = matrix.map((row) => [...row]);
-  for (let isChanged = true; isChanged; ) {
+  for (let isChanged = true; isChanged;) {
     isChanged = false;
     for (const [i, current] of rows.entries()) {
       let row = 0;

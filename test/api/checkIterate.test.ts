@@ -1,7 +1,8 @@
 /** Tests the comparison of a solver's own iterate with a bound. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { checkIterate, Problem, testProblems, theorem } from '../../src/index.js';
+import { runDetails } from '../support/runDetails.js';
 
 const GD = 'gd/convex-last-iterate-exact';
 // Gradient descent attains the bound 1/14 on this function at x_3 = 4/7 (Drori and Teboulle, 2014).
@@ -50,14 +51,14 @@ describe('checkIterate', () => {
     expect(() => checkIterate(late, { problem, k: 1, iterates: [[0]] })).toThrow('does not apply at k = 1');
   });
 
-  it('lets fast-check discard a problem outside the condition, but not a wrong iteration', () => {
-    function skips(claim: string): number {
+  it('lets fast-check discard a problem outside the condition, but not a wrong iteration', async () => {
+    async function skips(claim: string): Promise<number> {
       const subject = withClaim(claim);
       const passes = (x: number): boolean => checkIterate(subject, { problem, k: 1, iterates: [[x]] }).passed;
-      return fc.check(fc.property(fc.constant(0), passes), { numRuns: 1, maxSkipsPerRun: 0 }).numSkips;
+      return (await runDetails(fc.property(fc.constant(0), passes), { numRuns: 1, maxSkipsPerRun: 0 })).numSkips;
     }
-    expect(skips('gap <= L*D^2 when h < 1')).toBe(1);
-    expect(skips('gap <= L*D^2 when k >= 5')).toBe(0);
+    expect(await skips('gap <= L*D^2 when h < 1')).toBe(1);
+    expect(await skips('gap <= L*D^2 when k >= 5')).toBe(0);
   });
 });
 

@@ -10,13 +10,13 @@ import '../../src/vitest.js';
 import copy from '../../theorems/gd/pl-linear.js';
 import { boundlab, emptyFolder } from '../cli/boundlab.js';
 
-it('is taken by the functions of the library', () => {
+it('is taken by the functions of the library', async () => {
   const on = Problem.fromScenario('strongly-convex/quadratic');
   expect(check(copy, { quick: true }).verdict).toBe('holds');
   expect(worstCase(copy, { steps: 1, set: { eta: 1, mu: 0.1 } }).value).toBeLessThan(1);
   expect(run(copy, { on, steps: 3 }).curves).toHaveLength(1);
   expect(run({ mine: copy }, { on, steps: 3 }).curves).toMatchObject([{ name: 'mine' }]);
-  expect(fc.sample(problems(copy), 1)).toHaveLength(1);
+  expect(await fc.sample(problems(copy), 1)).toHaveLength(1);
   expect(copy).toHold({ quick: true });
 });
 

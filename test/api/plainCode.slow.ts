@@ -1,5 +1,5 @@
 /** A solver, a bound function and a user's own problems in `check`, `property`, `reproduce` and the terminal. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { problems, property } from '../../src/fast-check.js';
 import { diagonalQuadratic, positive, record } from '../../src/functions.js';
@@ -17,6 +17,7 @@ import {
 } from '../../src/index.js';
 import { huber } from '../../src/scenarios.js';
 import { boundlab, emptyFolder, writeText } from '../cli/boundlab.js';
+import { runDetails } from '../support/runDetails.js';
 import { CONVEX, descent, FORMS, logCosh } from '../support/solvers.js';
 
 const RULE = 'x+ = x - ∇f(x)/L';
@@ -30,17 +31,19 @@ describe('a bound function', () => {
     expect(check(stated(RULE, 4, 2.001), { quick: true }).stages.worstCase).toBe('violated');
   });
 
-  it('is a property together with a solver', { tags: 'release' }, () => {
-    const fails = (factor: number) => fc.check(property(stated(descent(), factor)), { seed: 1, numRuns: 50 }).failed;
-    expect([fails(4), fails(40)]).toEqual([false, true]);
+  it('is a property together with a solver', { tags: 'release' }, async () => {
+    const fails = async (factor: number) =>
+      (await runDetails(property(stated(descent(), factor)), { seed: 1, numRuns: 50 })).failed;
+    expect([await fails(4), await fails(40)]).toEqual([false, true]);
   });
 
-  it('fails as a property of a solver if it is false only in long runs, and is then shrunk', () => {
+  it('fails as a property of a solver if it is false only in long runs, and is then shrunk', async () => {
     const late = theorem({ assumes: CONVEX, method: descent(0.01), measure: 'gap', bound: ({ k }) => 1000 / k });
-    const { counterexample } = fc.check(property(late, { scenarios: { logCosh } }), { seed: 1, numRuns: 20 });
+    const { counterexample } = await runDetails(property(late, { scenarios: { logCosh } }), { seed: 1, numRuns: 20 });
     expect(counterexample).toBeNull();
     const tooSmall = late.withClaim({ measure: 'gap', bound: ({ k }) => 300 / k });
-    const shrunk = fc.check(property(tooSmall, { scenarios: { logCosh } }), { seed: 1, numRuns: 20 }).counterexample;
+    const shrunk = (await runDetails(property(tooSmall, { scenarios: { logCosh } }), { seed: 1, numRuns: 20 }))
+      .counterexample;
     expect(shrunk![0].parameters.T).toBeLessThan(400);
   });
 
@@ -116,11 +119,15 @@ describe('the option scenarios', () => {
     }),
   });
 
-  it('selects the objectives of each draw', () => {
+  it('selects the objectives of each draw', async () => {
     const options = { scenarios: { mine } };
-    const drawn = fc.sample(property('sgd/pl-constant-step', options), { seed: 1, numRuns: 30 });
+    const drawn = await fc.sample(property('sgd/pl-constant-step', options), {
+      noPredicateExecution: true,
+      seed: 1,
+      numRuns: 30,
+    });
     expect(new Set(drawn.map(([{ instance }]) => instance.objective!.scenario))).toEqual(new Set(['mine']));
-    const ofTheorem = fc.sample(problems('gd/pl-linear', options), { seed: 1, numRuns: 30 });
+    const ofTheorem = await fc.sample(problems('gd/pl-linear', options), { seed: 1, numRuns: 30 });
     expect(new Set(ofTheorem.map(({ scenario }) => scenario))).toEqual(new Set(['mine']));
   });
 
@@ -134,9 +141,12 @@ describe('the option scenarios', () => {
     expect(counterexample).toMatchObject({ scenario: 'logCosh', description: { initialPoint: [5] } });
   });
 
-  it('keeps the noise of a problem', () => {
+  it('keeps the noise of a problem', async () => {
     const noisy = Problem.fromScenario(mine, { L: 1, noise: { variance: 0.25 } });
-    const [[{ instance }]] = fc.sample(property('sgd/pl-constant-step', { scenarios: { noisy } }), 1);
+    const [[{ instance }]] = await fc.sample(property('sgd/pl-constant-step', { scenarios: { noisy } }), {
+      noPredicateExecution: true,
+      numRuns: 1,
+    });
     expect(instance.noise!.scenario).toBe('noisy (noise)');
     expect(() => property('gd/pl-linear', { scenarios: { noisy } })).toThrow('this noise does not fit');
     expect(() => property('sgd/pl-constant-step', { scenarios: { noisy, mine } })).toThrow('Test it alone');
@@ -155,7 +165,7 @@ describe('the option scenarios', () => {
     expect(() => Problem.fromFunction(([x]) => [x, [1]], setting)).toThrow('no minimizer was found');
   });
 
-  it('is not needed to draw one problem', () => {
-    expect(fc.sample(problems(logCosh), 1)[0].start).toEqual([5]);
+  it('is not needed to draw one problem', async () => {
+    expect((await fc.sample(problems(logCosh), 1))[0].start).toEqual([5]);
   });
 });

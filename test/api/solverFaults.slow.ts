@@ -1,11 +1,12 @@
 /** A fault of a solver or of its statement is named, and is neither guessed at nor waited for. */
-import fc from 'fast-check';
+
 import { describe, expect, it } from 'vitest';
 import { checkSolver } from '../../src/api/solvers/checkSolver.js';
 import { compareIterates } from '../../src/api/solvers/compareIterates.js';
 import { property } from '../../src/fast-check.js';
 import { check, loadTheorem, type Solver, theorem } from '../../src/index.js';
 import { explainSolver } from '../../src/output/format/iterate.js';
+import { runDetails } from '../support/runDetails.js';
 import { CONVEX, descent, minus, stopping } from '../support/solvers.js';
 
 const onMeasure = (method: Solver, measure = 'gap') =>
@@ -86,9 +87,12 @@ describe('a failure on an example of a theorem', () => {
 
   it.each([
     ['toMeetBound', () => explainSolver(checkSolver(stalling, id))],
-    ['property', () => String(fc.check(property(loadTheorem(id).withMethod(stalling)), { seed: 1 }).errorInstance)],
-  ])('names the first iteration and coordinate that differ in %s', (_, report) => {
-    const text = report();
+    [
+      'property',
+      async () => String((await runDetails(property(loadTheorem(id).withMethod(stalling)), { seed: 1 })).errorInstance),
+    ],
+  ])('names the first iteration and coordinate that differ in %s', async (_, report) => {
+    const text = await report();
     expect(text).toMatch(
       /First difference from the method at k = [23]\n +your solver +x_[23]\[\d+\] = .*\n +the method/,
     );

@@ -1,5 +1,5 @@
 /** Tests that a correct solver passes if it works in place or in float32. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type GeneratedProblem, problems } from '../../src/fast-check.js';
 import { checkIterate, loadTheorem, Problem } from '../../src/index.js';
@@ -21,17 +21,17 @@ function istaInPlace(problem: GeneratedProblem, x: number[] | Float32Array): num
 it.each([
   ['on the initial point itself', (start: number[]) => start],
   ['in float32', (start: number[]) => Float32Array.from(start)],
-])('accepts a correct solver that works %s', (_, toArray) => {
+])('accepts a correct solver that works %s', async (_, toArray) => {
   const passes = (problem: GeneratedProblem): boolean =>
     checkIterate(ISTA, { problem, k: STEPS, iterates: [istaInPlace(problem, toArray(problem.start))] }).passed;
-  fc.assert(fc.property(composite, passes), { numRuns: 300 });
+  await fc.assert(fc.property(composite, passes), { numRuns: 300 });
 });
 
-it('draws the same problems after a solver has changed them', () => {
+it('draws the same problems after a solver has changed them', async () => {
   const draw = () => fc.sample(composite, { numRuns: 30 });
-  const before = JSON.stringify(draw());
-  for (const { start, minimizer = [] } of draw()) for (const x of [start, minimizer]) Object.assign(x, [7]);
-  expect(JSON.stringify(draw())).toBe(before);
+  const before = JSON.stringify(await draw());
+  for (const { start, minimizer = [] } of await draw()) for (const x of [start, minimizer]) Object.assign(x, [7]);
+  expect(JSON.stringify(await draw())).toBe(before);
 });
 
 it('tolerates infeasibility only of the size of a rounding error', () => {

@@ -1,13 +1,13 @@
 /** Tests the formatting of tables, numbers and wrapped text for the terminal. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { columns, shortNumber, wrapped } from '../../src/output/format/table.js';
 
 describe('columns', () => {
-  it('aligns the cells of left-aligned and right-aligned columns', () => {
+  it('aligns the cells of left-aligned and right-aligned columns', async () => {
     const cell = fc.string({ minLength: 1, unit: fc.constantFrom('a', 'b') });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.tuple(cell, cell, cell), { minLength: 1 }), (rows) => {
         const [header, ...lines] = columns(['x', 'y', 'z'], rows, ['left', 'right', 'left']).split('\n');
         const start = header.indexOf('z');
@@ -22,8 +22,8 @@ describe('columns', () => {
 });
 
 describe('shortNumber', () => {
-  it('stays within ten characters and five digits of the value', () => {
-    fc.assert(
+  it('stays within ten characters and five digits of the value', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 1e-300, max: 1e300, noNaN: true }), (x) => {
         const text = shortNumber(x);
         expect(text.length).toBeLessThanOrEqual(10);
@@ -43,8 +43,8 @@ describe('shortNumber', () => {
 });
 
 describe('wrapped', () => {
-  it('keeps all words, in lines that fit', () => {
-    fc.assert(
+  it('keeps all words, in lines that fit', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.string({ minLength: 1, maxLength: 12, unit: 'grapheme-ascii' }).map((s) => s.replace(/\s/g, '.'))),
         (words) => {

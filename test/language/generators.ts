@@ -4,7 +4,7 @@
  */
 
 import { quadratic } from 'boundlab/scenarios';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { on } from '../../src/model/definitions/caseSpec.js';
 import type { Theorem } from '../../src/model/definitions/theorem.js';
 import { theorem } from '../../src/model/reader/theorem.js';

@@ -4,7 +4,7 @@
  */
 // @module-tag release
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BoundlabError } from '../../src/common/errors.js';
 import { referenceSides } from '../../src/engines/testing/reference/recompute.js';
@@ -47,8 +47,8 @@ function irOf({ method, system, reading, checked, notation, claims: [claim] }: T
 
 const read = (text: readonly string[], names = STANDARD): string[] => irOf(aboutRuns(text, names), names);
 
-it('gives the same IR after renaming all symbols, counting from 1, or writing x+ for x_{k+1}', () => {
-  fc.assert(
+it('gives the same IR after renaming all symbols, counting from 1, or writing x+ for x_{k+1}', async () => {
+  await fc.assert(
     fc.property(templates, notations, (template, names) => {
       expect(read(textOf(template, names), names)).toEqual(read(textOf(template, STANDARD)));
     }),
@@ -56,8 +56,8 @@ it('gives the same IR after renaming all symbols, counting from 1, or writing x+
   );
 });
 
-it('prints a reading that has the same IR', () => {
-  fc.assert(
+it('prints a reading that has the same IR', async () => {
+  await fc.assert(
     fc.property(templates, notations, (template, names) => {
       const original = aboutRuns(textOf(template, names), names);
       const { method, claim, notation } = parseReading(original.reading().join('\n'));
@@ -95,10 +95,10 @@ const changesOf = (text: readonly string[]): string[][] =>
     ),
   );
 
-it('changes the IR or rejects the text if one token changes', () => {
+it('changes the IR or rejects the text if one token changes', async () => {
   let accepted = 0;
   const choices = fc.array(fc.noBias(fc.nat()), { minLength: 1, maxLength: 16, size: 'max' });
-  fc.assert(
+  await fc.assert(
     fc.property(templates, choices, (template, picks) => {
       const text = textOf(template, STANDARD);
       const original = read(text);
@@ -130,8 +130,8 @@ function evaluatorsOf(theorem: Theorem) {
   };
 }
 
-it('computes the same value with every evaluator', () => {
-  fc.assert(
+it('computes the same value with every evaluator', async () => {
+  await fc.assert(
     fc.property(templates, (template) => {
       const onRun = evaluatorsOf(aboutRuns(textOf(template, STANDARD), STANDARD));
       const onData = evaluatorsOf(aboutData(template));

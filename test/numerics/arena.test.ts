@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Arena } from '../../src/numerics/arena.js';
 import { type Kernels, plainKernels } from '../../src/numerics/kernels.js';
@@ -24,8 +24,11 @@ function expectBits(actual: ArrayLike<number>, expected: ArrayLike<number>): voi
 }
 
 /** Asserts that every kernel gives the same bits as plain loops, with vectors from `allocate`. */
-function expectPlainResults(kernels: Kernels, allocate: (data: readonly number[]) => Float64Array): void {
-  fc.assert(
+async function expectPlainResults(
+  kernels: Kernels,
+  allocate: (data: readonly number[]) => Float64Array,
+): Promise<void> {
+  await fc.assert(
     fc.property(vectors, double, double, ({ x, y, from }, a, b) => {
       const plain = Float64Array.from(y);
       expectBits([kernels.dot(allocate(x), allocate(y), from)], [plainKernels.dot(Float64Array.from(x), plain, from)]);
@@ -46,7 +49,7 @@ function expectPlainResults(kernels: Kernels, allocate: (data: readonly number[]
       }
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(systems, ({ rows, x, c }) => {
       const out = allocate(c);
       const expectedOut = Float64Array.from(c);
@@ -68,22 +71,22 @@ afterEach(() => {
 });
 
 describe('Arena', () => {
-  it('computes with SIMD what plain loops compute, bit for bit', () => {
+  it('computes with SIMD what plain loops compute, bit for bit', async () => {
     const arena = new Arena(64 * MEGABYTE, MEGABYTE);
-    expectPlainResults(arena, (data) => arena.copyIn(data));
+    await expectPlainResults(arena, (data) => arena.copyIn(data));
   });
 
-  it('computes the same for arrays outside its memory', () => {
+  it('computes the same for arrays outside its memory', async () => {
     const arena = new Arena(64 * MEGABYTE, MEGABYTE);
-    expectPlainResults(arena, (data) => Float64Array.from(data));
+    await expectPlainResults(arena, (data) => Float64Array.from(data));
     const mixed = [Float64Array.of(1, 2, 3), arena.copyIn([4, 5, 6])];
     expect([arena.dot(mixed[0], mixed[1]), arena.dot(mixed[1], mixed[0])]).toEqual([32, 32]);
   });
 
-  it('computes the same on a machine without SIMD', () => {
+  it('computes the same on a machine without SIMD', async () => {
     vi.spyOn(webAssembly, 'validate').mockReturnValue(false);
     const arena = new Arena(64 * MEGABYTE, MEGABYTE);
-    expectPlainResults(arena, (data) => arena.copyIn(data));
+    await expectPlainResults(arena, (data) => arena.copyIn(data));
   });
 
   it('does not reach beyond the vectors it is given', () => {

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { precise } from '../../src/numerics/arithmetic.js';
 
 describe('precise', () => {
-  it('takes a double as exactly that double', () => {
-    fc.assert(
+  it('takes a double as exactly that double', async () => {
+    await fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (x) => {
         expect(precise.toNumber(precise.of(x)) === x).toBe(true);
       }),

@@ -1,6 +1,6 @@
 /** Compares the elementary functions with those of decimal.js, digit for digit. */
 import { Decimal } from 'decimal.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decimalFunctions } from '../../src/numerics/decimalFunctions.js';
 
@@ -16,12 +16,12 @@ describe.each([
     expect(exp(x).toString(), `exp(${x})`).toBe(x.exp().toString());
   };
 
-  it('agrees with decimal.js at random arguments of all sizes', () => {
+  it('agrees with decimal.js at random arguments of all sizes', async () => {
     const parts = [fc.integer(), fc.integer({ min: 1 }), fc.integer({ min: -12, max: 7 })] as const;
-    fc.assert(fc.property(...parts, (a, b, exponent) => expectSame(new D(`${a}e${exponent}`).div(b))));
+    await fc.assert(fc.property(...parts, (a, b, exponent) => expectSame(new D(`${a}e${exponent}`).div(b))));
   });
 
-  it.each(['log', 'sin', 'cos', 'acos', 'pow'] as const)('rounds %s correctly', (name) => {
+  it.each(['log', 'sin', 'cos', 'acos', 'pow'] as const)('rounds %s correctly', async (name) => {
     const Finer = Decimal.clone({ precision: config.precision + 40 });
     const parts = [fc.integer({ min: -1e9, max: 1e9 }), fc.integer({ min: -3, max: name === 'acos' ? 0 : 3 })] as const;
     const property = fc.property(...parts, (a, exponent) => {
@@ -30,7 +30,7 @@ describe.each([
       const exact = new Finer(x)[name === 'log' ? 'ln' : name](y);
       expect(functions[name](x, y).toString()).toBe(new D(exact).toSignificantDigits().toString());
     });
-    fc.assert(property, { numRuns: 20, unbiased: true });
+    await fc.assert(property, { numRuns: 20, plugins: [fc.unbiased()] });
   });
 
   it('agrees with decimal.js at special values and at multiples of ln(10)', () => {

@@ -45,7 +45,7 @@ function evaluate<N>(A: Arithmetic<N>, formula: Formula, values: readonly N[]): 
   return A[formula[0] as 'add'](a, b);
 }
 
-it('never claims a sign that a value contradicts', () => {
+it('never claims a sign that a value contradicts', async () => {
   const { formula } = fc.letrec<{ formula: Formula }>((tie) => ({
     formula: fc.oneof(
       { maxDepth: 4, depthSize: 'large' },
@@ -71,6 +71,6 @@ it('never claims a sign that a value contradicts', () => {
       return error === UNDECIDED;
     }
   };
-  fc.assert(fc.property(formula, fc.tuple(variable, variable), isConsistent), { seed: 1, numRuns: 3000 });
+  await fc.assert(fc.property(formula, fc.tuple(variable, variable), isConsistent), { seed: 1, numRuns: 3000 });
   expect(decided).toBeGreaterThan(1000);
 });

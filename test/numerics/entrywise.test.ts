@@ -1,5 +1,5 @@
 /** Compares the SIMD gradients of separable functions with their plain JavaScript. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ABSOLUTE, DENTED, SOFT_ABSOLUTE, SQUARE, spectralObjective } from '../../scenarios/large/shared/shapes.js';
 import { piecewiseQuadratic } from '../../src/model/problems/functions/piecewiseQuadratic.js';
@@ -23,11 +23,14 @@ function expectSameGradient(f: Objective, x: readonly number[]): void {
   expect(sharedArena().during(() => gradientWith(sharedArena()))).toEqual(gradientWith(plainKernels));
 }
 
-it.each(Object.entries({ SQUARE, ABSOLUTE, SOFT_ABSOLUTE, DENTED }))('gives the same gradient for %s', (_, shape) => {
-  fc.assert(fc.property(point, (x) => expectSameGradient(spectralObjective(shape, weightsFor(x)), x)));
-});
+it.each(Object.entries({ SQUARE, ABSOLUTE, SOFT_ABSOLUTE, DENTED }))(
+  'gives the same gradient for %s',
+  async (_, shape) => {
+    await fc.assert(fc.property(point, (x) => expectSameGradient(spectralObjective(shape, weightsFor(x)), x)));
+  },
+);
 
-it('gives the same gradient for piecewise quadratics', () => {
+it('gives the same gradient for piecewise quadratics', async () => {
   const halfLine = fc.subarray([1 / 7, 1, 16 / 7]).chain((knots) =>
     fc.record({
       knots: fc.constant(knots),
@@ -38,5 +41,5 @@ it('gives the same gradient for piecewise quadratics', () => {
   const property = fc.property(halfLine, halfLine, point, (right, left, x) =>
     expectSameGradient(separable(piecewiseQuadratic(right, left), weightsFor(x)), x),
   );
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });

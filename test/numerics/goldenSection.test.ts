@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { goldenSection } from '../../src/numerics/goldenSection.js';
 
-it('finds a kink to the requested resolution, or the nearest end of the interval', () => {
-  fc.assert(
+it('finds a kink to the requested resolution, or the nearest end of the interval', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: -3, max: 5, noNaN: true }), fc.constantFrom(1e-2, 1e-9), (kink, resolution) => {
       const found = goldenSection((x) => Math.max(kink - x, 7 * (x - kink)), -1, 3, resolution);
       const expected = Math.min(3, Math.max(-1, kink));

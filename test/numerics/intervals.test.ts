@@ -27,10 +27,10 @@ const FORMULAS = [
   'sin(1e6*x)',
 ];
 
-it.each(FORMULAS)('encloses %s', (text) => {
+it.each(FORMULAS)('encloses %s', async (text) => {
   const number = fc.integer({ min: 1, max: 2000 }).map((i) => (i - 700.5) / 1000);
   let enclosed = 0;
-  for (const [x, y] of fc.sample(fc.noBias(fc.tuple(number, number)), { seed: 1, numRuns: 40 })) {
+  for (const [x, y] of await fc.sample(fc.noBias(fc.tuple(number, number)), { seed: 1, numRuns: 40 })) {
     const { low, high } = evaluate(text, COARSE, x, y);
     if (low.isNaN()) continue;
     const value = evaluate(text, REFERENCE, x, y);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Arena } from '../../src/numerics/arena.js';
 import type { LoopEntry, Program } from '../../src/numerics/loops.js';
@@ -60,9 +60,9 @@ const cases = fc.integer({ min: 1, max: 9 }).chain((dim) =>
 );
 
 describe('loops', () => {
-  it('equal the sequence of their assignments, bit for bit', () => {
+  it('equal the sequence of their assignments, bit for bit', async () => {
     const arena = new Arena(1 << 20, 1 << 20);
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ loop, vectors, numbers, factor, second }) =>
         arena.during(() => {
           const dim = vectors[0].length;

@@ -1,5 +1,5 @@
 /** Tests MATCHA's choice of a probability for each matching. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Matrix } from 'ml-matrix';
 import { expect, it } from 'vitest';
 import { eigenvalues, sum, tabulate } from '../../src/math.js';
@@ -28,7 +28,7 @@ it('favors the bridge between two cliques', () => {
   expect(connectivity(weights, rates)).toBeGreaterThan(1.5 * connectivity(weights, optimizeRates(weights, 1)));
 });
 
-it('keeps the budget, and connects the graph at least as well as equal probabilities', () => {
+it('keeps the budget, and connects the graph at least as well as equal probabilities', async () => {
   const links = fc.array(fc.boolean(), { minLength: 36, maxLength: 36 });
   const property = fc.property(fc.integer({ min: 2, max: 6 }), links, fc.integer({ min: 1, max: 8 }), (n, has, m) => {
     const weights = graph(n, (i, j) => has[6 * i + j]);
@@ -38,7 +38,7 @@ it('keeps the budget, and connects the graph at least as well as equal probabili
     expect(rates.every((rate) => rate >= 0 && rate <= m * MEAN_RATE)).toBe(true);
     expect(connectivity(weights, rates)).toBeGreaterThanOrEqual(connectivity(weights, equal) - 1e-10);
   });
-  fc.assert(property, { numRuns: 40 });
+  await fc.assert(property, { numRuns: 40 });
 });
 
 it('computes the expected square of the matrices that it draws', () => {
@@ -57,7 +57,7 @@ it('computes the expected square of the matrices that it draws', () => {
   expect(mean.sub(expectedSquare(weights, matchings)).norm()).toBeLessThan(1e-14);
 });
 
-it('removes at least the declared fraction of the consensus error, on any connected graph', () => {
+it('removes at least the declared fraction of the consensus error, on any connected graph', async () => {
   const node = fc.nat(7);
   const alpha = fc.integer({ min: 1, max: 99 }).map((percent) => percent / 100);
   const holds = fc.property(
@@ -76,5 +76,5 @@ it('removes at least the declared fraction of the consensus error, on any connec
       expect(Math.max(...eigenvalues(square.to2DArray()))).toBeLessThanOrEqual(1 - p);
     },
   );
-  return fc.assert(holds, { seed: 1 });
+  return await fc.assert(holds, { seed: 1 });
 });

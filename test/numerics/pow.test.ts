@@ -1,6 +1,6 @@
 /** Tests the power function against 40-digit arithmetic and the language standard. */
 import { Decimal } from 'decimal.js';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pow } from '../../src/numerics/pow.js';
 
@@ -20,9 +20,9 @@ describe('pow', () => {
     { logBase: 700, logResult: 600, ulps: 0.52 },
     { logBase: 1e-9, logResult: 600, ulps: 0.52 },
     { logBase: 0.003, logResult: 600, ulps: 2 },
-  ])('errs by less than $ulps ulp if |log base| < $logBase', ({ logBase, logResult, ulps }) => {
+  ])('errs by less than $ulps ulp if |log base| < $logBase', async ({ logBase, logResult, ulps }) => {
     const isAccurate = (x: number, y: number): boolean => errorInUlps(Math.exp(x), y / x) < ulps;
-    fc.assert(fc.property(uniform(logBase), uniform(logResult), isAccurate), { seed: 1, numRuns: 40 });
+    await fc.assert(fc.property(uniform(logBase), uniform(logResult), isAccurate), { seed: 1, numRuns: 40 });
   });
 
   it('is exact if the result is a float64 number, and rounds the powers of 10 correctly', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hash, memberStream, seededStreams, stream, streamsByRun } from '../../src/numerics/random.js';
 
@@ -18,8 +18,8 @@ function* reference(path: readonly (string | number)[]): Generator<number> {
 }
 
 describe('streams', () => {
-  it('are xoroshiro128+, scaled to integers', () => {
-    fc.assert(
+  it('are xoroshiro128+, scaled to integers', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.integer({ min: 1, max: 1 << 30 }), (name, n) => {
         const rng = stream('test', name);
         const words = reference(['test', name]);
@@ -29,9 +29,9 @@ describe('streams', () => {
     );
   });
 
-  it('of a member are those with its name and indices as text', () => {
+  it('of a member are those with its name and indices as text', async () => {
     const index = fc.oneof(fc.nat(120), fc.integer(), fc.double());
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), fc.string(), fc.array(index), (run, name, indices) => {
         const streams = streamsByRun('test')(run);
         const expected = stream('test', run, `${name} ${indices.join(',')}`, 0).uniform();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { stream } from '../../src/numerics/random.js';
 import { moments, tailIndex } from '../../src/numerics/sampleMoments.js';
@@ -11,8 +11,8 @@ const samples = fc
   .map((values) => Float64Array.from(values));
 
 describe('moments', () => {
-  it('is shift-equivariant, even if the spread is 1e-9 of the mean', () => {
-    fc.assert(
+  it('is shift-equivariant, even if the spread is 1e-9 of the mean', async () => {
+    await fc.assert(
       fc.property(samples, (sample) => {
         // Multiples of 2^-20 stay exact when 2^30 is added.
         const grid = sample.map((y) => Math.round(y * 2 ** 20) / 2 ** 20);
@@ -24,8 +24,8 @@ describe('moments', () => {
     );
   });
 
-  it('scales the mean and the deviation with the values, but not the skewness or the effective sample size', () => {
-    fc.assert(
+  it('scales the mean and the deviation with the values, but not the skewness or the effective sample size', async () => {
+    await fc.assert(
       fc.property(samples, fc.integer({ min: -30, max: 30 }), (sample, exponent) => {
         const factor = 2 ** exponent;
         const { n, mean, sd, skewness, effectiveRuns } = moments(sample);
@@ -62,8 +62,8 @@ describe('tailIndex', () => {
     expect(Math.abs(tailIndex(sample) / index - 1)).toBeLessThan(0.02);
   });
 
-  it('does not depend on the order of the values', () => {
-    fc.assert(
+  it('does not depend on the order of the values', async () => {
+    await fc.assert(
       fc.property(samples, (sample) => {
         expect(tailIndex(sample.slice().sort())).toBe(tailIndex(sample));
       }),

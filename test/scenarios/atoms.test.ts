@@ -1,5 +1,5 @@
 /** Tests the noise whose values and probabilities the search moves. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { atoms } from '../../scenarios/noise/atoms.js';
 import { testAssumption } from '../../src/model/simulation/cases/validateScenario.js';
@@ -20,7 +20,7 @@ const instances = fc.record({
 it.each([
   ['enumerated', 3, (random: Stream): Stream => random],
   ['sampled', 4096, (random: Stream): Stream => ({ ...random, weighted: undefined })],
-])('has exactly the mean 0 and the declared variance if it is %s', (_, paths, adapt) => {
+])('has exactly the mean 0 and the declared variance if it is %s', async (_, paths, adapt) => {
   const hasExactMoments = fc.property(instances, (instance) => {
     const { additive, facts } = atoms.build(instance, { dim: 1, start: [0], facts: {} });
     const drawn = new Float64Array(1);
@@ -36,7 +36,7 @@ it.each([
     );
     expect(moments).toEqual([1, 0, facts['additive-noise']![0]]);
   });
-  fc.assert(hasExactMoments, { seed: 1, numRuns: paths > 3 ? 3 : 200 });
+  await fc.assert(hasExactMoments, { seed: 1, numRuns: paths > 3 ? 3 : 200 });
 });
 
 it('passes the audit of its mean with the rarest spike', () => {

@@ -1,5 +1,5 @@
 /** Prepares each worker process of the tests. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { inject } from 'vitest';
 import { SEED } from './tiers.js';
 import './saveCoverage.js';

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeBase64, encodeBase64, fromColumns, recordAt, toColumns } from '../../src/web/packing.js';
 
 describe('base64 encoding', () => {
-  it("agrees with Node's, and gives any bytes back", () => {
-    fc.assert(
+  it("agrees with Node's, and gives any bytes back", async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const text = encodeBase64(bytes);
         expect(text).toBe(Buffer.from(bytes).toString('base64'));

@@ -12,7 +12,7 @@ function matches(pattern: string, text: string): boolean {
   let i = 0;
   let star = -1;
   let from = 0;
-  for (let at = 0; at < text.length; )
+  for (let at = 0; at < text.length;)
     if (pattern[i] === '*') [star, from] = [i++, at];
     else if (pattern[i] === '?' || pattern[i] === text[at]) {
       i++;

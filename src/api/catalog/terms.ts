@@ -66,7 +66,7 @@ function extractFormulas(text: string): { prose: string; formulas: string[][] } 
   const plain = toAscii(text);
   const formulas: string[][] = [];
   let prose = '';
-  for (let at = 0; at < plain.length; ) {
+  for (let at = 0; at < plain.length;) {
     const isInside = /[\p{L}\d]/u.test(plain.charAt(at - 1));
     const formula = isInside ? undefined : formulaAt(plain, at);
     if (formula) formulas.push(boundTerms(formula.value));
@@ -131,7 +131,7 @@ const MAX_PHRASE_LENGTH = maxOf([...synonymGroups.keys()].map((phrase) => phrase
 function phrasesOf(stems: readonly string[], correctSpelling: (stem: string) => string): Phrase[] {
   const corrected = stems.map((word) => (vocabulary.has(word) ? word : correctSpelling(word)));
   const phrases: Phrase[] = [];
-  for (let at = 0; at < stems.length; ) {
+  for (let at = 0; at < stems.length;) {
     let length = vocabulary.has(corrected[at]) ? Math.min(MAX_PHRASE_LENGTH, stems.length - at) : 1;
     while (length > 1 && !synonymGroups.has(corrected.slice(at, at + length).join(' '))) length--;
     const meanings = synonymGroups.get(corrected.slice(at, at + length).join(' ')) ?? [];

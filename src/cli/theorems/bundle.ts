@@ -152,7 +152,7 @@ async function runBundler(path: string): Promise<UserFile> {
       metafile: true,
       format: 'esm',
       platform: 'node',
-      target: 'node20',
+      target: 'node26',
       sourcemap: 'inline',
       outfile,
       logLevel: 'silent',

@@ -1,12 +1,12 @@
 /** Tests one claim on fast-check's draws until enough of them are decided. The survey and its tests count these. */
 
-import * as fc from 'fast-check';
 import { WORK_PER_SECOND, withBudget } from '../../common/work.js';
 import type { Claim } from '../../model/definitions/claim.js';
 import { withOnlyClaim } from '../../model/simulation/cases/applyMutant.js';
 import { ClaimTestCases } from '../../model/simulation/cases/claimTestCases.js';
 import type { TestCase } from '../../model/simulation/setup/testCase.js';
 import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
+import { draws } from '../../numerics/draws.js';
 import { hash } from '../../numerics/random.js';
 import type { ClaimResult } from '../testing/verdict/claimResult.js';
 import { drawnEntry, testDraw } from './testDraw.js';
@@ -20,7 +20,7 @@ export interface RandomProblems {
 
 /** The limit on the work of one problem, which is otherwise discarded unless it shows an excess. */
 const WORK_PER_PROBLEM = 0.3 * WORK_PER_SECOND;
-/** The limit on discarded draws. fast-check's default of 100 is too low for a condition on the data of a theorem. */
+/** The limit on discarded draws. A condition on the data of a theorem can reject hundreds in a row. */
 const MAX_DISCARDED_PER_PROBLEM = 1000;
 
 /** Draws problems for a claim that should hold, until `count` are decided, one fails, or too many are discarded. */
@@ -31,28 +31,16 @@ export function testOnRandomProblems(
 ): RandomProblems {
   const underTest = withOnlyClaim(whole, claim);
   const decided = new Set<string>();
-  let failure: RandomProblems['failure'];
-  const holds = (testCase: TestCase): boolean => {
+  const claimSeed = hash(seed, underTest.seedName, whole.theorem.claims.indexOf(claim));
+  const testCases = draws(new ClaimTestCases(underTest, underTest.theorem.claims), claimSeed);
+  for (let drawn = 0; decided.size < count && drawn - decided.size <= count * MAX_DISCARDED_PER_PROBLEM; drawn++) {
+    const testCase = testCases.next().value;
     const test = () => testDraw(underTest, seed, drawnEntry(testCase))[0];
     const limited = withBudget(WORK_PER_PROBLEM, test).value;
     const result = limited.outcome === 'excess' ? test() : limited;
-    if (result.outcome === 'violated' || result.outcome === 'excess') {
-      failure = { testCase, result };
-      return false;
-    }
-    const key = JSON.stringify(testCase);
-    fc.pre(result.outcome === 'holds' && !decided.has(key));
-    decided.add(key);
-    return true;
-  };
-  const { errorInstance } = fc.check(fc.property(new ClaimTestCases(underTest, underTest.theorem.claims), holds), {
-    seed: hash(seed, underTest.seedName, whole.theorem.claims.indexOf(claim)),
-    numRuns: count,
-    maxSkipsPerRun: MAX_DISCARDED_PER_PROBLEM,
-    examples: [],
-    endOnFailure: true,
-  });
-  // fast-check takes an exception for a counterexample.
-  if (errorInstance && !failure) throw errorInstance;
-  return { decided: decided.size, failure };
+    if (result.outcome === 'violated' || result.outcome === 'excess')
+      return { decided: decided.size, failure: { testCase, result } };
+    if (result.outcome === 'holds') decided.add(JSON.stringify(testCase));
+  }
+  return { decided: decided.size };
 }

@@ -1,6 +1,5 @@
-/** Runs a predicate on test cases as a fast-check property. */
+/** Runs a predicate on test cases, and shrinks the first on which it is false. */
 
-import * as fc from 'fast-check';
 import { isOutOfWork } from '../../common/work.js';
 import { TestCaseArbitrary } from '../../model/simulation/cases/generateTestCase.js';
 import type { TestCase } from '../../model/simulation/setup/testCase.js';
@@ -12,7 +11,6 @@ import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnder
  * The test cases are generated beforehand, because the stages of a check share them and their runs.
  *
  * @param shrinks - The largest number of simpler test cases that are tried, if the budget of work allows.
- * @throws any exception of the predicate, which fast-check would count as a counterexample.
  */
 export function runProperty(
   underTest: TheoremUnderTest,
@@ -20,27 +18,13 @@ export function runProperty(
   holds: (testCase: TestCase) => boolean,
   shrinks = 0,
 ): void {
-  if (testCases.length === 0) return;
-  const exceptions: unknown[] = [];
-  let hasFailed = false;
-  let remaining = shrinks;
-  const predicate = (testCase: TestCase): boolean => {
-    try {
-      if (!hasFailed || (remaining-- > 0 && !isOutOfWork())) {
-        const result = holds(testCase);
-        hasFailed ||= !result;
-        return result;
-      }
-    } catch (error) {
-      exceptions.push(error);
-    }
-    throw new fc.PreconditionFailure(true);
-  };
-  fc.check(fc.property(new TestCaseArbitrary(underTest, []), predicate), {
-    examples: testCases.map((testCase): [TestCase] => [testCase]),
-    numRuns: testCases.length,
-    seed: 0,
-    endOnFailure: shrinks === 0,
-  });
-  if (exceptions.length > 0) throw exceptions[0];
+  const failure = testCases.find((testCase) => !holds(testCase));
+  if (!failure || shrinks === 0) return;
+  const arbitrary = new TestCaseArbitrary(underTest, []);
+  let candidates = arbitrary.shrink(failure);
+  for (let remaining = shrinks; ; remaining--) {
+    const { done, value: simpler } = candidates.next();
+    if (done || remaining === 0 || isOutOfWork()) return;
+    if (!holds(simpler.value)) candidates = arbitrary.shrink(simpler.value);
+  }
 }

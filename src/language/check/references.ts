@@ -49,7 +49,7 @@ export function spellings(
   isDeclared: (name: string) => boolean = () => false,
 ): { name: string; subscripts: readonly Node[] }[] {
   const all = [{ name, subscripts }];
-  for (let part: string | undefined; (part = namePart(all[0].subscripts[0], isDeclared)) && !/\d$/.test(all[0].name); )
+  for (let part: string | undefined; (part = namePart(all[0].subscripts[0], isDeclared)) && !/\d$/.test(all[0].name);)
     all.unshift({ name: all[0].name + part, subscripts: all[0].subscripts.slice(1) });
   return all;
 }

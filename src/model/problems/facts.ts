@@ -39,7 +39,7 @@ export function closure(
 ): Facts {
   const derivedFacts: Record<string, readonly number[]> = { ...facts };
   const useful = usefulFor(Object.keys(facts), rules);
-  for (let changed = true; changed; ) {
+  for (let changed = true; changed;) {
     changed = false;
     for (const { premises, conclusion, constants } of useful) {
       if (premises.some((premise) => !(premise in derivedFacts))) continue;
@@ -79,7 +79,7 @@ function usefulFor(declared: readonly string[], rules: readonly Rule[]): readonl
 /** Returns the names of all properties that follow. This matches scenarios to theorems before any instance is built. */
 export function closureOfNames(names: readonly string[], rules: readonly Rule[]): Set<string> {
   const reached = new Set(names);
-  for (let size = -1; size !== reached.size; ) {
+  for (let size = -1; size !== reached.size;) {
     size = reached.size;
     for (const { premises, conclusion } of rules)
       if (premises.every((premise) => reached.has(premise))) reached.add(conclusion);

@@ -5,6 +5,7 @@
 
 import * as fc from 'fast-check';
 import { DefinitionError, formatValue, InstanceError } from '../../common/errors.js';
+import { drawOne } from '../../numerics/draws.js';
 import type { Stream } from '../../numerics/random.js';
 
 /**
@@ -484,7 +485,12 @@ export function proportion(min: number, max: number): InstanceGenerator<number> 
 /** The bias that fast-check gives its first runs: every second number is close to an end of its range. */
 export const EDGE_BIAS = 2;
 
-/** Returns the fast-check arbitrary of a generator. @throws {@link DefinitionError} if a user's generator has none. */
+/**
+ * Returns the fast-check arbitrary of a generator.
+ *
+ * @throws {@link DefinitionError} if a user's generator has none.
+ * @internal
+ */
 export function arbitraryOf<T>(generator: InstanceGenerator<T>, sizes: Sizes = {}): fc.Arbitrary<T> {
   const generated: unknown = generator.draw(sizes);
   if (generated instanceof fc.Arbitrary) return generated;
@@ -494,5 +500,5 @@ export function arbitraryOf<T>(generator: InstanceGenerator<T>, sizes: Sizes = {
 
 /** Generates one value from a seed, reproducibly on every machine. */
 export function sample<T>(generator: InstanceGenerator<T>, seed: number, sizes: Sizes = {}): T {
-  return fc.sample(arbitraryOf(generator, sizes), { seed, numRuns: 1 })[0]!;
+  return drawOne(arbitraryOf(generator, sizes), seed);
 }

@@ -59,7 +59,7 @@ class EngineError(BoundlabError):
 
 
 class NodeNotFoundError(EngineError):
-    """Node.js 20 or later was not found."""
+    """Node.js 26 or later was not found."""
 
     __module__ = "boundlab"
 

@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listTasks, selectShard } from '../../../src/api/tasks.js';
 import { formatRanges } from '../../../src/cli/cluster/slurm.js';
@@ -125,8 +125,8 @@ describe('shards', () => {
     theorems: fc.uniqueArray(fc.string(), { maxLength: 9 }),
   });
 
-  it('contain each task exactly once, for any number of shards', () => {
-    fc.assert(
+  it('contain each task exactly once, for any number of shards', async () => {
+    await fc.assert(
       fc.property(plans, fc.integer({ min: 1, max: 30 }), (plan, count) => {
         const tasks = listTasks(plan);
         const shards = Array.from({ length: count }, (_, i) => selectShard(tasks, { index: i + 1, count }));
@@ -140,8 +140,8 @@ describe('shards', () => {
     expect(formatRanges([1, 2, 3, 7, 9, 10])).toBe('1-3,7,9-10');
   });
 
-  it('pass their arguments through a shell unchanged', () => {
-    const words = fc.sample(fc.string({ unit: 'binary-ascii' }), 200).map((word) => word.replaceAll('\0', ''));
+  it('pass their arguments through a shell unchanged', async () => {
+    const words = (await fc.sample(fc.string({ unit: 'binary-ascii' }), 200)).map((word) => word.replaceAll('\0', ''));
     const { stdout } = spawnSync('sh', ['-c', `printf '%s\\0' ${shellLine(words)}`], { encoding: 'utf8' });
     expect(stdout.split('\0').slice(0, -1)).toEqual(words);
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { fitGrowth, fitSum, type GrowingValues } from '../../../src/engines/inference/regression/growth.js';
 import type { Samples } from '../../../src/engines/inference/regression/samples.js';
@@ -45,11 +45,11 @@ describe('FormulaFinder', () => {
     expect(foundFor('cos(3*k + h)*exp(m)')).toBeUndefined();
   });
 
-  it('returns a formula that holds at new points, for any generating formula', () => {
+  it('returns a formula that holds at new points, for any generating formula', async () => {
     const letter = fc.constantFrom('k', 'h', 'm', '1', '2');
     const sign = fc.constantFrom('+', '*', '/');
     const formulas = fc.tuple(letter, sign, letter, sign, letter, sign, letter);
-    fc.assert(
+    await fc.assert(
       fc.property(formulas, ([a, s, b, t, c, u, d]) => {
         const formula = `(${a} ${s} ${b}) ${t} (${c} ${u} ${d})`;
         const found = new FormulaFinder(samplesOf(formula)).formula();

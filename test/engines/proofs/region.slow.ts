@@ -1,6 +1,6 @@
 /** Tests the signs that the proof checker reports, at random points. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Fraction, fraction, polynomial } from '../../../src/engines/proofs/checker/field.js';
 import { EmptyRegion, Region } from '../../../src/engines/proofs/checker/region.js';
@@ -15,7 +15,7 @@ const valueAt = (p: P.Polynomial, [a, b]: readonly number[]): number =>
 const GRID = [-2, -1, -0.5, 0, 0.25, 0.5, 1, 1.5, 2, 4].flatMap((a, _, all) => all.map((b) => [a, b]));
 
 describe('a region', () => {
-  it('only reports signs that hold wherever its hypotheses do', () => {
+  it('only reports signs that hold wherever its hypotheses do', async () => {
     const hypothesis = fc.tuple(
       polynomials(1),
       fc.constantFrom('positive', 'nonnegative', 'nonnegative', 'zero') as fc.Arbitrary<
@@ -23,7 +23,7 @@ describe('a region', () => {
       >,
     );
     let signs = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(hypothesis, { minLength: 2, maxLength: 5 }),
         fc.array(polynomials(2), { minLength: 6 }),

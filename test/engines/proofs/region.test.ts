@@ -1,6 +1,6 @@
 /** Tests polynomial arithmetic, and the signs that a parameter region implies. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { coordinate, type Fraction, fraction, polynomial } from '../../../src/engines/proofs/checker/field.js';
 import { type Change, Region } from '../../../src/engines/proofs/checker/region.js';
@@ -9,8 +9,8 @@ import * as P from '../../../src/numerics/exact/polynomial.js';
 import { polynomials } from './regionFixtures.js';
 
 describe('polynomials', () => {
-  it('recover the factors of a product', () => {
-    fc.assert(
+  it('recover the factors of a product', async () => {
+    await fc.assert(
       fc.property(polynomials(2), polynomials(2), polynomials(2), (a, b, c) => {
         fc.pre([a, b, c].every(({ size }) => size > 0));
         expect(P.add(findQuotient(P.multiply(a, b), b)!, a, -1n).size).toBe(0);

@@ -1,6 +1,6 @@
 /** Definitions that region.test.ts and region.slow.ts share. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import * as P from '../../../src/numerics/exact/polynomial.js';
 
 export const polynomials = (degree: number) =>

@@ -31,7 +31,7 @@ it.each([
   [0, 0.001],
   [0.05, 0.15],
   [0.15, 0.45],
-])('finds the factor and the floor under the relative noise %d', (noise, tolerance) => {
+])('finds the factor and the floor under the relative noise %d', async (noise, tolerance) => {
   const property = fc.property(powerOfTen(-3.5, -1), powerOfTen(-10, -2), fc.nat(), (speed, level, seed) => {
     const random = stream(seed);
     const points = follow((k) => (Math.exp(-speed * k) + level) * Math.exp(noise * random.normal()));
@@ -41,7 +41,7 @@ it.each([
     expect(Math.abs(floor! / level - 1)).toBeLessThan(tolerance / 2);
     expect(points.at(-1)!.x).toBeLessThan((10 * -Math.log(level)) / speed);
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });
 
 it.each([
@@ -85,7 +85,7 @@ describe('the test of a linear rate', () => {
     return { fitted, reason: whyNoRate(experiment, { points, fitted, boundSlope }) };
   }
 
-  it('gives a power law no factor, at any horizon and even if its bound has fallen', () => {
+  it('gives a power law no factor, at any horizon and even if its bound has fallen', async () => {
     const property = fc.property(
       powerOfTen(-1, 0.3),
       powerOfTen(1.3, 5),
@@ -96,10 +96,10 @@ describe('the test of a linear rate', () => {
         expect(reason).toMatch(new RegExp(`(slowing down at k = ${T}|hardly falls).* try --standardize`));
       },
     );
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  it('gives a sum of exponentials the factor of its slowest term, or none', () => {
+  it('gives a sum of exponentials the factor of its slowest term, or none', async () => {
     const terms = fc.array(fc.tuple(powerOfTen(-6, -1), powerOfTen(-0.5, 0)), { minLength: 1, maxLength: 5 });
     let factors = 0;
     const property = fc.property(terms, powerOfTen(1.5, 6), (all, length) => {
@@ -113,7 +113,7 @@ describe('the test of a linear rate', () => {
       factors++;
       expect(Math.abs(fitted / slowest + 1)).toBeLessThan(0.1);
     });
-    fc.assert(property, { numRuns: 300 });
+    await fc.assert(property, { numRuns: 300 });
     expect(factors).toBeGreaterThan(30);
   });
 

@@ -1,6 +1,5 @@
 /** Long runs of tiny problems refute broken methods and wrong floors, through every entry point. */
 
-import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DEVELOPMENT_SET } from '../../../bench/power/development.js';
 import { buildFalseTheorem } from '../../../bench/power/falseTheorem.js';
@@ -11,6 +10,7 @@ import { effortOf } from '../../../src/model/simulation/effort.js';
 import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
 import { evidenceRows } from '../../../src/output/format/evidence.js';
 import { runRaces } from '../../support/races.js';
+import { runDetails } from '../../support/runDetails.js';
 import { stated, type TestText } from '../../support/stated.js';
 import { byTier } from '../../support/tiers.js';
 
@@ -116,13 +116,13 @@ it('gives a counterexample that can be replayed', () => {
 
 it('makes the fast-check property of a broken method fail, on a draw that repeats the search', {
   tags: 'release',
-}, () => {
+}, async () => {
   const subject = broken('distributed/fedavg-strongly-convex');
-  const { errorInstance, counterexample, numShrinks } = fc.check(property(subject), { seed: 1, numRuns: 10 });
+  const { errorInstance, counterexample, numShrinks } = await runDetails(property(subject), { seed: 1, numRuns: 10 });
   expect(String(errorInstance)).toMatch(/violated: found by the searches of check.*seed: 1.*VIOLATED/s);
   expect(counterexample![0]).toHaveProperty('searchSeed');
   expect(numShrinks).toBe(0);
-  const repeated = fc.check(property(subject), { examples: [counterexample!], numRuns: 1 });
+  const repeated = await runDetails(property(subject), { examples: [counterexample!], numRuns: 1 });
   expect(String(repeated.errorInstance)).toBe(String(errorInstance));
 });
 

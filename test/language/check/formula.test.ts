@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FormulaError } from '../../../src/common/errors.js';
 import { parseFormula } from '../../../src/language/check/formula.js';
@@ -17,9 +17,9 @@ describe('compile', () => {
     'tanh(k*D - h) + nu2(k)',
   ];
 
-  it('gives the same number in float64 and in many digits', () => {
+  it('gives the same number in float64 and in many digits', async () => {
     const positive = fc.double({ min: 0.01, max: 1, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.constantFrom(...formulas),
         fc.record({ L: positive, D: positive, h: positive, k: fc.integer({ min: 1, max: 9 }) }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Matrix, pseudoInverse, SingularValueDecomposition } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
 import { formulaText } from '../../../src/language/print/formula.js';
@@ -49,9 +49,9 @@ describe('a formula of vectors and matrices', () => {
     expect(value(formula, where)).toBe(expected);
   });
 
-  it('agrees with ml-matrix on singular values and the pseudoinverse', () => {
+  it('agrees with ml-matrix on singular values and the pseudoinverse', async () => {
     const row = fc.array(fc.integer({ min: -9, max: 9 }), { minLength: 3, maxLength: 3 });
-    fc.assert(
+    await fc.assert(
       fc.property(row, row, (first, second) => {
         const M = new Matrix([first, second]);
         const { norm2, rank } = new SingularValueDecomposition(M, { autoTranspose: true });

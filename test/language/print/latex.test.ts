@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
 import { parseFormula } from '../../../src/language/check/formula.js';
@@ -47,7 +47,7 @@ describe('latexOf', () => {
     expect(latexOf(parseFormula(text), { spelling: ({ name }) => spellings[name] })).toBe(latex);
   });
 
-  it('writes valid LaTeX for any formula', () => {
+  it('writes valid LaTeX for any formula', async () => {
     const { formula } = fc.letrec<{ formula: string }>((tie) => ({
       formula: fc.oneof(
         { maxDepth: 4 },
@@ -64,7 +64,7 @@ describe('latexOf', () => {
           .map(([name, a, b]) => `${name}(${a}, ${b})`),
       ),
     }));
-    fc.assert(
+    await fc.assert(
       fc.property(formula, (text) => {
         expect(() => katex.renderToString(toLatex(text), { throwOnError: true })).not.toThrow();
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ERRORS, type ErrorKind, errorDirection } from '../../../src/model/problems/errorDirection.js';
 import { stream } from '../../../src/numerics/random.js';
@@ -14,8 +14,8 @@ const direction = (kind: ErrorKind, g: readonly number[]): number[] =>
 const inner = (u: readonly number[], v: readonly number[]): number => u.reduce((sum, ui, i) => sum + ui * v[i], 0);
 
 describe('errorDirection', () => {
-  it('has length 1, and at most that where it is random', () => {
-    fc.assert(
+  it('has length 1, and at most that where it is random', async () => {
+    await fc.assert(
       fc.property(gradients, fc.constantFrom(...ERRORS), (g, kind) => {
         const length = Math.hypot(...direction(kind, g));
         if (kind === 'random') expect(length).toBeLessThanOrEqual(1 + 4 * Number.EPSILON);
@@ -24,8 +24,8 @@ describe('errorDirection', () => {
     );
   });
 
-  it('is orthogonal to the gradient for a rotating error', () => {
-    fc.assert(
+  it('is orthogonal to the gradient for a rotating error', async () => {
+    await fc.assert(
       fc.property(gradients, (g) => {
         if (g.length > 1) expectClose(inner(direction('rotated', g), g), 0, { scale: Math.hypot(...g) });
       }),

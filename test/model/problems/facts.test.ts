@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { closure, closureOfNames, implication } from '../../../src/model/problems/facts.js';
 
@@ -22,8 +22,8 @@ describe('closure', () => {
     expect(facts.conditioned).toEqual([4]);
   });
 
-  it('does not depend on the order of rules', () => {
-    fc.assert(
+  it('does not depend on the order of rules', async () => {
+    await fc.assert(
       fc.property(fc.shuffledSubarray(rules, { minLength: rules.length }), (shuffled) => {
         const facts = { 'each-smooth': [3], 'hessian-bound': [4], 'strongly-convex': [0.5] };
         expect(closure(facts, shuffled, direction)).toEqual(closure(facts, rules, direction));

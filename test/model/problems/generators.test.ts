@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InstanceError } from '../../../src/common/errors.js';
 import { edgeCaseNear } from '../../../src/model/problems/edgeCases.js';
@@ -27,8 +27,8 @@ const shape = record(
 );
 
 describe('record', () => {
-  it('generates valid values, with equal lengths for lists of the same size', () => {
-    fc.assert(
+  it('generates valid values, with equal lengths for lists of the same size', async () => {
+    await fc.assert(
       fc.property(shape.draw({}), (value) => {
         shape.check(value, 'x', {});
         expect(value.start.length).toBe(value.spectrum.length);
@@ -37,8 +37,8 @@ describe('record', () => {
     );
   });
 
-  it('stays valid under perturbation and shrinking', () => {
-    fc.assert(
+  it('stays valid under perturbation and shrinking', async () => {
+    await fc.assert(
       fc.property(shape.draw({}), fc.integer(), (value, seed) => {
         shape.check(shape.perturb(value, stream(seed), 0.5), 'x', {});
         for (const simple of shape.simpler(value)) shape.check(simple, 'x', {});
@@ -46,8 +46,8 @@ describe('record', () => {
     );
   });
 
-  it('terminates under repeated shrinking', () => {
-    fc.assert(
+  it('terminates under repeated shrinking', async () => {
+    await fc.assert(
       fc.property(shape.draw({}), (value) => {
         let steps = 0;
         for (let current = value; ; steps++) {

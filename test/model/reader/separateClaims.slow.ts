@@ -27,7 +27,7 @@ const theoremWith = (names: readonly Name[]) =>
 const verdictWith = (names: readonly Name[]) => check(theoremWith(names), { quick: true });
 
 describe('a claim among others', { timeout: 120_000 }, () => {
-  it('has the verdict, the largest ratio and the reading that it has alone', { tags: 'release' }, () => {
+  it('has the verdict, the largest ratio and the reading that it has alone', { tags: 'release' }, async () => {
     const all = Object.keys(CLAIMS) as Name[];
     const alone = Object.fromEntries(all.map((name) => [name, verdictWith([name])]));
     const property = fc.property(fc.shuffledSubarray(all, { minLength: 2 }), (names) => {
@@ -36,7 +36,7 @@ describe('a claim among others', { timeout: 120_000 }, () => {
       expect(new Set(reading)).toEqual(new Set(names.flatMap((name) => alone[name].reading)));
       expect(mutants).toEqual(names.flatMap((name) => alone[name].mutants));
     });
-    fc.assert(property, { numRuns: 4, examples: [[all]] });
+    await fc.assert(property, { numRuns: 4, examples: [[all]] });
   });
 
   it('has counterexamples with its index, which can be replayed', () => {

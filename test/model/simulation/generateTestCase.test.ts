@@ -1,5 +1,5 @@
 /** Tests the fast-check arbitrary of test cases. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { theorem } from '../../../src/model/reader/theorem.js';
 import { admissible } from '../../../src/model/simulation/cases/admissibility.js';
@@ -8,6 +8,7 @@ import { scenarioCombinations } from '../../../src/model/simulation/cases/scenar
 import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
 import { check } from '../../support/checkByTests.js';
 import { library } from '../../support/library.js';
+import { runDetails } from '../../support/runDetails.js';
 import { stated } from '../../support/stated.js';
 
 const underTest = theoremUnderTest(
@@ -22,15 +23,15 @@ const underTest = theoremUnderTest(
 const testCases = new TestCaseArbitrary(underTest, scenarioCombinations(underTest));
 
 describe('the arbitrary of test cases', () => {
-  it('generates admissible ones, with the ends of closed ranges but not of open ones', () => {
-    const drawn = fc.sample(testCases, 200);
+  it('generates admissible ones, with the ends of closed ranges but not of open ones', async () => {
+    const drawn = await fc.sample(testCases, 200);
     expect(drawn.every((testCase) => admissible(underTest, testCase))).toBe(true);
     const values = drawn.map(({ parameters }) => parameters.a);
     expect([Math.min(...values), Math.max(...values)]).toEqual([0.002, 2]);
   });
 
-  it('shrinks to few coordinates and round numbers, within the conditions', () => {
-    const { counterexample } = fc.check(fc.property(testCases, ({ parameters: { a } }) => a < 0.3 || a > 0.9));
+  it('shrinks to few coordinates and round numbers, within the conditions', async () => {
+    const { counterexample } = await runDetails(fc.property(testCases, ({ parameters: { a } }) => a < 0.3 || a > 0.9));
     const [{ instance, parameters }] = counterexample!;
     expect(instance).toEqual({ own: { v: [0] } });
     // A draw at the end of the range is round already.

@@ -35,12 +35,14 @@ describe('(L0, L1)-smoothness', () => {
     expect(check(subject).verdict).toBe('holds');
   });
 
-  it('gets half of the draws of property and problems', () => {
+  it('gets half of the draws of property and problems', async () => {
     const options = { seed: 1, numRuns: 200 };
-    const drawn = fc.sample(problems(['generalized-smooth(L0, L1)']), options);
+    const drawn = await fc.sample(problems(['generalized-smooth(L0, L1)']), options);
     expect(drawn.filter(({ L1 }) => L1 > 0).length).toBeGreaterThan(70);
     const subject = theorem({ ...unclipped, assumes: ['generalized-smooth(L0, L1)'] });
-    const names = fc.sample(property(subject), options).map(([{ instance }]) => instance.objective!.scenario);
+    const names = (await fc.sample(property(subject), { ...options, noPredicateExecution: true })).map(
+      ([{ instance }]) => instance.objective!.scenario,
+    );
     expect(names.filter((name) => name.includes('hyperbolic')).length).toBeGreaterThan(70);
   });
 });

@@ -1,6 +1,6 @@
 /** Tests the verdicts of whole checks under written-out hypotheses without a name. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { property } from '../../../src/fast-check.js';
@@ -115,7 +115,7 @@ it('does not pass a false lemma whose points satisfy the estimated hypothesis', 
 it.each(['G/(1 - a)', 'G*(1 - a)^2'])(
   'does not loosen the constants of %s until the hypothesis fails',
   { tags: 'release' },
-  (bound) => {
+  async (bound) => {
     const spec = {
       method: 'x+ = x - ∇f(x)/L',
       assumes: ['L-smooth', `|∇f(x)|_inf <= ${bound}`],
@@ -123,7 +123,7 @@ it.each(['G/(1 - a)', 'G*(1 - a)^2'])(
     };
     const json = { ...spec, claim: `|x+ - x|_inf <= ${bound}/L` };
     // Only the drawn test cases loosen constants, so many draws test more than a long search.
-    fc.assert(property(theoremFromJson(json)), { numRuns: 200 });
+    await fc.assert(property(theoremFromJson(json)), { numRuns: 200 });
     expect(verdictOf(json, byTier({ gate: true, release: false })).verdict).toBe('holds');
   },
 );

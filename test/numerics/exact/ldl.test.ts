@@ -1,6 +1,6 @@
 /** Tests the exact check of positive semidefiniteness. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
 import { indefiniteRow } from '../../../src/numerics/exact/ldl.js';
@@ -16,16 +16,16 @@ const products = (rows: readonly (readonly number[])[]): number[][] =>
   rows.map((u) => rows.map((v) => u.reduce((sum, ui, i) => sum + ui * v[i], 0)));
 
 describe('indefiniteRow', () => {
-  it('accepts Gram matrices, including singular ones', () => {
+  it('accepts Gram matrices, including singular ones', async () => {
     const vectors = fc
       .tuple(fc.integer({ min: 1, max: 7 }), fc.integer({ min: 1, max: 7 }))
       .chain(([n, d]) => entries(n, d));
-    fc.assert(fc.property(vectors, (rows) => indefiniteRow(lower(products(rows))) === undefined));
+    await fc.assert(fc.property(vectors, (rows) => indefiniteRow(lower(products(rows))) === undefined));
   });
 
-  it('rejects a matrix if and only if an eigenvalue is negative', () => {
+  it('rejects a matrix if and only if an eigenvalue is negative', async () => {
     const square = fc.integer({ min: 1, max: 6 }).chain((n) => entries(n, n));
-    fc.assert(
+    await fc.assert(
       fc.property(square, (rows) => {
         const matrix = rows.map((row, i) =>
           row.map((value, j) => (i === j ? Math.abs(value) + 6 : value + rows[j][i])),

@@ -1,6 +1,6 @@
 /** Tests exact rational arithmetic. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   compared,
@@ -25,8 +25,8 @@ const rational = fc
   .map(([numerator, denominator]) => ratio(numerator, denominator));
 
 describe('exactly', () => {
-  it('returns the exact float64 value, and not a nearby decimal', () => {
-    fc.assert(fc.property(double, (x) => toNumber(exactly(x)) === (x === 0 ? 0 : x)));
+  it('returns the exact float64 value, and not a nearby decimal', async () => {
+    await fc.assert(fc.property(double, (x) => toNumber(exactly(x)) === (x === 0 ? 0 : x)));
     expect(written(exactly(0.1))).toBe('3602879701896397/2^55');
     expect(written(exactly(-0.75))).toBe('-3/4');
   });
@@ -37,8 +37,8 @@ describe('exactly', () => {
 });
 
 describe('rationals', () => {
-  it('are a field', () => {
-    fc.assert(
+  it('are a field', async () => {
+    await fc.assert(
       fc.property(rational, rational, rational, (a, b, c) => {
         expect(times(a, plus(b, c))).toEqual(plus(times(a, b), times(a, c)));
         expect(plus(minus(a, b), b)).toEqual(a);
@@ -47,17 +47,17 @@ describe('rationals', () => {
     );
   });
 
-  it('are ordered as their differences', () => {
-    fc.assert(
+  it('are ordered as their differences', async () => {
+    await fc.assert(
       fc.property(rational, rational, (a, b) => {
         expect(Math.sign(compared(a, b))).toBe(Math.sign(Number(minus(a, b).numerator)));
       }),
     );
   });
 
-  it('survive formatting and parsing', () => {
-    fc.assert(fc.property(rational, (a) => void expect(read(written(a))).toEqual(a)));
-    fc.assert(fc.property(double, (x) => void expect(read(written(exactly(x)))).toEqual(exactly(x))));
+  it('survive formatting and parsing', async () => {
+    await fc.assert(fc.property(rational, (a) => void expect(read(written(a))).toEqual(a)));
+    await fc.assert(fc.property(double, (x) => void expect(read(written(exactly(x)))).toEqual(exactly(x))));
   });
 
   it('are not parsed from malformed text', () => {
@@ -65,21 +65,23 @@ describe('rationals', () => {
       expect(read(text)).toBeUndefined();
   });
 
-  it('are rounded up by at most one unit of the last digit', () => {
+  it('are rounded up by at most one unit of the last digit', async () => {
     const up = (a: Rational): void => {
       const rounded = roundedUp(a, 12);
       expect(compared(rounded, a)).toBeGreaterThanOrEqual(0);
       expect(Math.abs(toNumber(minus(rounded, a)))).toBeLessThanOrEqual(1e-11 * Math.abs(toNumber(a)));
     };
-    fc.assert(fc.property(rational, up));
+    await fc.assert(fc.property(rational, up));
     expect(written(roundedUp(ratio(1n, 3n), 3))).toBe('167/500');
     expect(written(roundedUp(ratio(-1n, 3n), 3))).toBe('-333/1000');
   });
 });
 
 describe('root', () => {
-  it('is exact for squares, including 0, and undefined otherwise', () => {
-    fc.assert(fc.property(rational, (a) => compared(times(a, a), times(root(times(a, a))!, root(times(a, a))!)) === 0));
+  it('is exact for squares, including 0, and undefined otherwise', async () => {
+    await fc.assert(
+      fc.property(rational, (a) => compared(times(a, a), times(root(times(a, a))!, root(times(a, a))!)) === 0),
+    );
     expect(root(ZERO)).toEqual(ZERO);
     expect([ratio(2n, 1n), ratio(-4n, 1n), ratio(4n, 3n)].map(root)).toEqual([undefined, undefined, undefined]);
   });

@@ -1,6 +1,6 @@
 /** Tests the SDP solver on degenerate, infeasible and unbounded programs. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { prove } from '../../../src/engines/pep/certificate/prove.js';
 import type { Constraint } from '../../../src/numerics/sdp/sdp.js';
@@ -71,10 +71,10 @@ const about = (values: readonly number[]): [number, number][] =>
   values.flatMap((value, i): [number, number][] => (value === 0 ? [] : [[i, value]]));
 
 describe('solveSdp with function values', () => {
-  it('finds multipliers that cancel function values shared by several equalities', () => {
+  it('finds multipliers that cancel function values shared by several equalities', async () => {
     const equality = fc.tuple(quarter, scalars).map(([g, f]) => equal([[0, 0, g]], 0, about(f)));
     const programs = fc.tuple(quarter, scalars, fc.array(equality, { minLength: 2, maxLength: 4 }));
-    fc.assert(
+    await fc.assert(
       fc.property(programs, ([g, f, equalities]) => {
         const within = f.flatMap((_, i): Constraint[] => [atMost([], 1, [[i, 1]]), atMost([], 1, [[i, -1]])]);
         const sdp = program(1, [[0, 0, g]], [...equalities, ...within, atMost([[0, 0, 1]], 1)], 4, about(f));

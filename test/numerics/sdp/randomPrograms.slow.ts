@@ -1,6 +1,6 @@
 /** Tests the SDP solver on random programs with a known optimum. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { smallestEigenvalue } from '../../../src/numerics/sdp/compiled.js';
 import { slackOf } from '../../../src/numerics/sdp/slack.js';
@@ -43,12 +43,12 @@ describe('solveSdp on programs with a known optimal pair', () => {
     ['with an equality that follows from the others', { redundant: true }],
     ['where function values count up to a common shift', { shifted: true }],
     ['with both', { shifted: true, redundant: true }],
-  ])('finds value and multipliers: %s', (_, options) => {
-    fc.assert(fc.property(knownPrograms(options), expectOptimum), { seed: 1, numRuns: 300 });
+  ])('finds value and multipliers: %s', async (_, options) => {
+    await fc.assert(fc.property(knownPrograms(options), expectOptimum), { seed: 1, numRuns: 300 });
   });
 
-  it('reports inconsistent equalities as infeasible', () => {
-    fc.assert(
+  it('reports inconsistent equalities as infeasible', async () => {
+    await fc.assert(
       fc.property(knownPrograms({ redundant: true }), ({ sdp }) => {
         const [first, ...others] = sdp.constraints;
         fc.pre(first.is === '=');
@@ -59,8 +59,8 @@ describe('solveSdp on programs with a known optimal pair', () => {
     );
   });
 
-  it('never excludes the optimum if the dual optimum is not attained', () => {
-    fc.assert(
+  it('never excludes the optimum if the dual optimum is not attained', async () => {
+    await fc.assert(
       fc.property(illPosedPrograms, ({ sdp, value }) => {
         const { lower, upper } = solveSdp(sdp);
         expect(lower).toBeLessThanOrEqual(value);

@@ -1,6 +1,6 @@
 /** Random SDPs whose optimal value is known by construction. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Constraint, LinearForm, Sdp } from '../../../src/numerics/sdp/sdp.js';
 
 /** A program that was constructed from its optimal pair. */

@@ -1,6 +1,6 @@
 /** Tests invariances of the SDP solver on random programs. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LinearForm, Sdp } from '../../../src/numerics/sdp/sdp.js';
 import { solveSdp } from '../../../src/numerics/sdp/solve.js';
@@ -43,8 +43,8 @@ const expectClose = (a: number, b: number, scale = 1): void =>
   expect(Math.abs(a - b)).toBeLessThanOrEqual(2 * GAP * Math.max(scale, Math.abs(a)));
 
 describe('solveSdp', () => {
-  it('closes the bracket around a value that its point and its multipliers agree on', () => {
-    fc.assert(
+  it('closes the bracket around a value that its point and its multipliers agree on', async () => {
+    await fc.assert(
       fc.property(programs, (sdp: Sdp) => {
         const { status, lower, value, upper, multipliers } = solveSdp(sdp);
         expect(status).toBe('solved');
@@ -56,8 +56,8 @@ describe('solveSdp', () => {
     );
   });
 
-  it('scales the value with the objective', () => {
-    fc.assert(
+  it('scales the value with the objective', async () => {
+    await fc.assert(
       fc.property(programs, fc.double({ min: 1e-3, max: 1e3, noNaN: true }), (sdp, factor) => {
         const scaled = { ...sdp, objective: moved(sdp.objective, same(sdp.order), factor) };
         expectClose(solveSdp(scaled).value, factor * solveSdp(sdp).value, factor);
@@ -66,8 +66,8 @@ describe('solveSdp', () => {
     );
   });
 
-  it('does not depend on the order of constraints and basis vectors', () => {
-    fc.assert(
+  it('does not depend on the order of constraints and basis vectors', async () => {
+    await fc.assert(
       fc.property(programs, (sdp) => {
         const to = same(sdp.order).map((i) => sdp.order - 1 - i);
         const turned = {

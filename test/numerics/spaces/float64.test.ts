@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Arena } from '../../../src/numerics/arena.js';
 import { fieldSpace } from '../../../src/numerics/spaces/field.js';
@@ -67,8 +67,8 @@ const arena = new Arena(1 << 22, 1 << 20);
 const numbers = (x: Vector): number[] => Array.from(floatsOf(x));
 
 describe('floatSpace', () => {
-  it('computes what the same operations give number by number, bit for bit', () => {
-    fc.assert(
+  it('computes what the same operations give number by number, bit for bit', async () => {
+    await fc.assert(
       fc.property(programs, ({ start, steps }) =>
         arena.during(() => {
           const dim = start[0].length;
@@ -86,8 +86,8 @@ describe('floatSpace', () => {
     );
   });
 
-  it('treats a lazily scaled vector like its value, up to rounding', () => {
-    fc.assert(
+  it('treats a lazily scaled vector like its value, up to rounding', async () => {
+    await fc.assert(
       fc.property(programs, which, coordinate, ({ start, row, steps }, i, multiple) =>
         arena.during(() => {
           const space = floatSpace(row.length, arena);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { precise } from '../../../src/numerics/arithmetic.js';
 import { floatField } from '../../../src/numerics/spaces/float64.js';
@@ -25,8 +25,8 @@ describe.each(fields)('in %s', (_name, A, tolerance) => {
   const expectSame = (M: SquareMatrix, N: SquareMatrix, size = 1): void =>
     expect(A.toNumber(norm(subtract(M, N)))).toBeLessThanOrEqual(tolerance * size);
 
-  it('singularDecomposition is U diag(s) V^T with V orthogonal, and U too where s is not 0', () => {
-    fc.assert(
+  it('singularDecomposition is U diag(s) V^T with V orthogonal, and U too where s is not 0', async () => {
+    await fc.assert(
       fc.property(table(-3, 3), (rows) => {
         const M = of(rows);
         const { U, values, V } = singularDecomposition(A, M);
@@ -55,8 +55,8 @@ describe.each(fields)('in %s', (_name, A, tolerance) => {
     expectSame(polarFactor(A, M), Y);
   });
 
-  it('symmetricPower(M, -1/4), four times, undoes M on its range', () => {
-    fc.assert(
+  it('symmetricPower(M, -1/4), four times, undoes M on its range', async () => {
+    await fc.assert(
       fc.property(table(-2, 2), (rows) => {
         const M = multiply(of(rows), transpose(of(rows)));
         const root = symmetricPower(A, M, A.of(-0.25));

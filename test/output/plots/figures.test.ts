@@ -1,6 +1,6 @@
 /** Tests the figures of runs, scans, worst cases and verdicts. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.js';
 import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
@@ -70,8 +70,8 @@ describe('resultsFigure', () => {
   const GD = 'gd/convex-last-iterate-exact';
   const options = { on: Problem.fromScenario('large/spectral-quadratic', { spread: 10 }), steps: 20 };
 
-  it('is plain JSON without a coordinate that its axes cannot show', () => {
-    fc.assert(
+  it('is plain JSON without a coordinate that its axes cannot show', async () => {
+    await fc.assert(
       fc.property(anyTable, (table) => {
         expectPlain(resultsFigure(table));
         expectDrawable(resultsFigure(table));
@@ -191,9 +191,9 @@ describe('toSvg', () => {
     expect(() => toSvg({ data: [{ type: 'contour' } as never], layout: {} })).toThrow('Draw level sets as points');
   });
 
-  it('writes only finite coordinates, for any table', () => {
+  it('writes only finite coordinates, for any table', async () => {
     const anyFigure = anyTable.map((table) => resultsFigure(table));
-    fc.assert(
+    await fc.assert(
       fc.property(anyFigure, (figure) => {
         expect(toSvg(figure)).not.toMatch(/="[^"]*(NaN|Infinity|undefined)/);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { positionOf, valueAt } from '../../../src/web/session/control.js';
 
@@ -10,8 +10,8 @@ const track = fc
   .map(({ ends: [min, times], scale }) => ({ min, max: min * times, scale, isInteger: false }));
 
 describe('valueAt', () => {
-  it('is the inverse of positionOf, up to the four digits it is rounded to', () => {
-    fc.assert(
+  it('is the inverse of positionOf, up to the four digits it is rounded to', async () => {
+    await fc.assert(
       fc.property(track, fc.double({ min: 0, max: 1, noNaN: true }), (slider, position) => {
         const value = valueAt(slider, position);
         const back = valueAt(slider, positionOf(slider, value));
@@ -20,8 +20,8 @@ describe('valueAt', () => {
     );
   });
 
-  it('reaches both ends exactly', () => {
-    fc.assert(
+  it('reaches both ends exactly', async () => {
+    await fc.assert(
       fc.property(track, (slider) => {
         expect(valueAt(slider, 0)).toBe(slider.min);
         expect(valueAt(slider, 1)).toBe(slider.max);
@@ -31,8 +31,8 @@ describe('valueAt', () => {
 });
 
 describe('positionOf', () => {
-  it('clamps values outside the range', () => {
-    fc.assert(
+  it('clamps values outside the range', async () => {
+    await fc.assert(
       fc.property(track, (slider) => {
         expect(positionOf(slider, slider.min / 2)).toBe(0);
         expect(positionOf(slider, slider.max * 2)).toBe(1);

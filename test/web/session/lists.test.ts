@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { integer, list, positive, real, record, table } from '../../../src/model/problems/generators.js';
 import { lengthOf, resized, withLargest, withMagnitude, withSpread } from '../../../src/web/session/lists.js';
@@ -14,8 +14,8 @@ const spectrum = fc.array(fc.double({ min, max, noNaN: true }), { minLength: 1, 
 const ROUNDING = 1e-12;
 
 describe('resized', () => {
-  it('changes the length and keeps the existing items', () => {
-    fc.assert(
+  it('changes the length and keeps the existing items', async () => {
+    await fc.assert(
       fc.property(shape.draw({}), fc.integer({ min: 1, max: 6 }), (value, d) => {
         const next = resized(shape, value, { d, n: value.rows.length }, 'd') as typeof value;
         shape.check(next, 'x', {});
@@ -34,8 +34,8 @@ describe('resized', () => {
 });
 
 describe('withLargest', () => {
-  it('sets the largest number exactly, within the range', () => {
-    fc.assert(
+  it('sets the largest number exactly, within the range', async () => {
+    await fc.assert(
       fc.property(spectrum, fc.double({ min, max, noNaN: true }), (values, largest) => {
         const next = withLargest(values, largest, [min, max]);
         expect(Math.max(...next)).toBe(largest);
@@ -46,8 +46,8 @@ describe('withLargest', () => {
 });
 
 describe('withSpread', () => {
-  it('sets the ratio of the largest to the smallest number, and keeps the largest', () => {
-    fc.assert(
+  it('sets the ratio of the largest to the smallest number, and keeps the largest', async () => {
+    await fc.assert(
       fc.property(spectrum, fc.double({ min: 0, max: 1, noNaN: true }), (values, u) => {
         fc.pre(values.length > 1);
         const largest = Math.max(...values);

@@ -92,7 +92,7 @@ export class RecoveredUnknowns {
    */
   separate({ functions }: Pick<FormulatedPep, 'functions'>): void {
     const points = allFunctions(functions).flatMap((of) => of.points.map((point) => ({ of, ...point })));
-    for (let more = true; more; ) {
+    for (let more = true; more;) {
       more = this.equations.some(({ coefficients, is }) =>
         this.solve(coefficients.slice(1), this.relative(coefficients, is)),
       );

@@ -70,7 +70,7 @@ function heightsOf(forms: readonly LinearForm[], count: number, unit: number): n
   const heights = new Array<number>(count).fill(0);
   const rests = forms.map(rest);
   const alone = new Set(forms.flatMap(({ free }) => (free.length === 1 ? free[0][0] : [])));
-  for (let open = true; open && heights.includes(0); ) {
+  for (let open = true; open && heights.includes(0);) {
     const sizes = heights.map((): number[] => []);
     forms.forEach(({ free }, k) => {
       for (const { 0: m, 1: value } of free) {

@@ -252,7 +252,7 @@ function simplified(
   if (most > 2 * LOSS) return given;
   let current = given;
   let runs = 0;
-  for (let shorter = true; shorter && runs < MAX_RUNS; ) {
+  for (let shorter = true; shorter && runs < MAX_RUNS;) {
     const items = numbersIn(current);
     const found = shape
       .simpler(current)

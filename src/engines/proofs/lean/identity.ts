@@ -334,7 +334,7 @@ export function proveGoal(numbers: Numbers, state: KnownState, goal: Goal, proof
   };
   /** Subtracts the terms whose expectation is 0. */
   const subtractZeroMeans = (): void => {
-    for (let isChanged = true; isChanged; ) {
+    for (let isChanged = true; isChanged;) {
       isChanged = false;
       for (const atom of [...rest.keys()]) {
         const facts = rest.has(atom) ? vanishing(terms, atom, rest) : [];

@@ -5,7 +5,6 @@
  * slightly too large step size converges in almost every run, although its mean squared distance grows exponentially.
  */
 
-import * as fc from 'fast-check';
 import { abortingAfter, countWork, WORK_PER_TEST_CASE, workLeft } from '../../../common/work.js';
 import { averagedIn, type Claim } from '../../../model/definitions/claim.js';
 import { requirement } from '../../../model/problems/assumption.js';
@@ -15,6 +14,7 @@ import { TestRunner } from '../../../model/simulation/run/testRunner.js';
 import { claimedHorizons } from '../../../model/simulation/setup/hypotheses.js';
 import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
 import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { drawOne } from '../../../numerics/draws.js';
 import { stream } from '../../../numerics/random.js';
 import { attemptFarOut } from '../proposals/attempt.js';
 import { Corners } from './corners.js';
@@ -63,16 +63,14 @@ export function findMeanSquareSuspect(
   let best: ReturnType<typeof measure>;
   for (let i = 0; workLeft() > 0 && (best || i < MAX_FAILURES) && !(best && best.ratio > CLEAR_EXCESS); i++) {
     const positions =
-      best && i % 2 === 1
-        ? movePositions(best.positions, random)
-        : fc.sample(arbitrary, { seed: random.index(2 ** 30), numRuns: 1, examples: [] })[0];
+      best && i % 2 === 1 ? movePositions(best.positions, random) : drawOne(arbitrary, random.index(2 ** 30));
     const T = Math.min(longest, Math.max(shortest, itemAt(HORIZONS, positions['the horizon'])));
     const next = abortingAfter(workLeft() / 2, () => attemptFarOut(() => measure(positions, T)))?.value;
     if (next && next.ratio >= (best?.ratio ?? 0)) best = next;
   }
   if (!best || !(best.ratio > CLEAR_EXCESS)) return undefined;
   // An iteration in high precision is hundreds of times slower.
-  for (let shortened = best; ; ) {
+  for (let shortened = best; ;) {
     const { positions, T, testCase } = shortened;
     const shorter = T > 1 ? attemptFarOut(() => measure(positions, Math.floor(0.75 * T))) : undefined;
     if (!shorter || !(shorter.ratio > CLEAR_EXCESS)) return testCase;

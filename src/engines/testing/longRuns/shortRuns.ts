@@ -7,13 +7,13 @@
  * which a few sampled runs never see.
  */
 
-import * as fc from 'fast-check';
 import { abortingAfter, countWork, mapWithinBudget, WORK_PER_TEST_CASE, workLeft } from '../../../common/work.js';
 import type { Claim } from '../../../model/definitions/claim.js';
 import { type ComparisonMode, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
 import { TestRunner } from '../../../model/simulation/run/testRunner.js';
 import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
 import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { drawOne } from '../../../numerics/draws.js';
 import { stream } from '../../../numerics/random.js';
 import { attemptFarOut } from '../proposals/attempt.js';
 import { Corners } from './corners.js';
@@ -43,7 +43,7 @@ export function findShortSuspect(
   if (!effort.isOfUser || !method || training || !mode || horizon[0] > STEPS.ordinary) return undefined;
   const corners = new Corners(underTest, [claim], 'limits');
   const arbitrary = positionsArbitrary(corners);
-  const draw = (): Positions => fc.sample(arbitrary, { seed: random.index(2 ** 30), numRuns: 1, examples: [] })[0];
+  const draw = (): Positions => drawOne(arbitrary, random.index(2 ** 30));
   const random = stream(seed, 'short runs');
 
   const compareLast = (positions: Positions, approach?: Approach) => {

@@ -4,7 +4,7 @@
  * (`limits.ts`).
  */
 
-import * as fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { append } from '../../../common/arrays.js';
 import { countWork, WORK_PER_SECOND, workDone, workLeft } from '../../../common/work.js';
 import { type Claim, isQualitativeLimit } from '../../../model/definitions/claim.js';
@@ -13,6 +13,7 @@ import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.j
 import { claimedHorizons } from '../../../model/simulation/setup/hypotheses.js';
 import type { TestCase } from '../../../model/simulation/setup/testCase.js';
 import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { drawMany } from '../../../numerics/draws.js';
 import { pow } from '../../../numerics/pow.js';
 import { hash, type Stream, stream } from '../../../numerics/random.js';
 import { attemptFarOut } from '../proposals/attempt.js';
@@ -271,8 +272,7 @@ class Race {
   }
 
   private draw(): Positions {
-    if (this.batch.length === 0)
-      this.batch = fc.sample(this.arbitrary, { seed: this.random.index(2 ** 30), numRuns: BATCH_SIZE });
+    if (this.batch.length === 0) this.batch = drawMany(this.arbitrary, this.random.index(2 ** 30), BATCH_SIZE);
     return this.batch.pop()!;
   }
 

@@ -18,7 +18,7 @@ const instances = new Map<number, MathJsInstance>();
 /**
  * Returns mathjs with decimal numbers of the given precision.
  *
- * @throws {@link UnsupportedError} where files cannot be loaded: in a browser, and before Node 20.16.
+ * @throws {@link UnsupportedError} where files cannot be loaded, as in a browser.
  */
 export function loadMathjs(digits: number): MathJsInstance {
   if (!instances.has(digits)) {

@@ -41,7 +41,7 @@ export function ascend(underTest: TheoremUnderTest, start: TestCase, objective: 
   };
   let current = chart.origin.length > 0 ? evaluate(chart.origin) : undefined;
   if (!current) return start;
-  for (let step = FIRST_STEP; step > SMALLEST_STEP && objective.canAfford(current.x.length + 2); ) {
+  for (let step = FIRST_STEP; step > SMALLEST_STEP && objective.canAfford(current.x.length + 2);) {
     const difference = Math.min(DIFFERENCE, step / 64);
     const gradient = projectedGradient(current, difference, evaluate);
     const steepest = maxOf(gradient.map(Math.abs));

@@ -378,7 +378,7 @@ class Search {
       };
       // Ascent and lengthening alternate: a start closer to an unstable point pays off only in a longer run, and vice
       // versa.
-      for (let next: TestCase | undefined = testCase; next; ) {
+      for (let next: TestCase | undefined = testCase; next;) {
         const improved = ascend(this.runner.underTest, next, ascentObjective);
         const longer: TestCase = late ? this.lengthenRun(improved, ascentObjective) : improved;
         next = longer === improved ? undefined : longer;

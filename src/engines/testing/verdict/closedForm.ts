@@ -98,7 +98,7 @@ function fitAlong(entries: readonly ArrayEntry[], index: ClosedForm['index']): P
     if (sequence[position] !== value) return undefined;
   }
   const pieces: Piece[] = [];
-  for (let from = 1; from <= sequence.length; ) {
+  for (let from = 1; from <= sequence.length;) {
     if (pieces.length === MAX_PIECES) return undefined;
     const piece = longestPiece(sequence, from);
     pieces.push(piece);

@@ -322,7 +322,7 @@ export class Equations {
     // Grow two sets to a fixed point: the names whose values depend on the run, and those that the method needs.
     const ofRun = new Set([...variables, ...GRADIENT_NAMES.filter(isImplicit)]);
     const needed = new Set(usedByMethod);
-    for (let size = -1; size !== ofRun.size + needed.size; ) {
+    for (let size = -1; size !== ofRun.size + needed.size;) {
       size = ofRun.size + needed.size;
       for (const candidate of candidates) {
         const name = headOf(candidate.left)!;

@@ -7,7 +7,6 @@
  */
 
 import { DefinitionError } from '../../../common/errors.js';
-import { extensibleCopy } from '../../../common/records.js';
 import type { CheckedClaim } from '../../../language/check/claim.js';
 import { Definitions } from '../../../language/check/definitions.js';
 import type { Scope } from '../../../language/check/scope.js';
@@ -254,7 +253,7 @@ export class GivenData implements TheoremSubject {
   ): Measurements {
     const counts = this.counts(instance);
     const evaluation = this.evaluation(instance, A, constants, streams, counts);
-    const row = extensibleCopy<number | Scalar>(counts);
+    const row: Record<string, number | Scalar> = { ...counts };
     for (const [name, expr] of this.quantities) row[name] = this.code(expr, A)(evaluation) as Scalar;
     return row;
   }

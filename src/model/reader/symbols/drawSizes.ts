@@ -35,7 +35,7 @@ export function expectSizesOfDraws(rule: UpdateRule, { statements, method }: Wri
         ? random.has(expr.variable.name)
         : ['apply', 'fill'].includes(expr.op) && expr.args.some(isRandom) && !expr.args.some(isOtherVector);
     const isOtherVector = (expr: Expr): boolean => !isNumber(expr) && !isRandom(expr);
-    for (let size = 0; size < random.size; ) {
+    for (let size = 0; size < random.size;) {
       size = random.size;
       for (const { target, value } of lines) if (isRandom(value)) random.add(target.variable.name);
     }

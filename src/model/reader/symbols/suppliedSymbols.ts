@@ -169,7 +169,7 @@ function namedSymbols(relations: readonly Relation[], { parsed, system }: Sorted
       const name = headOf(node) ?? '';
       return quantities.has(name) || quantities.has(splitIndexSuffix(name)?.base ?? name);
     });
-  for (let size = 0; size < quantities.size; ) {
+  for (let size = 0; size < quantities.size;) {
     size = quantities.size;
     for (const relation of relations) {
       if (!('right' in relation)) continue;

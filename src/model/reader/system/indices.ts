@@ -252,7 +252,7 @@ export function addCounter(text: SystemText, counter: string): void {
       uses.some((use) => lacksCounter(use) && isFreeIn(use.name, value))
     );
   };
-  for (let size = -1; size < implicit.size; ) {
+  for (let size = -1; size < implicit.size;) {
     size = implicit.size;
     for (const line of lines) {
       const target = targetOf(line)!;

@@ -1,6 +1,5 @@
 /** Decides whether a test case satisfies the hypotheses of a theorem. */
 
-import { extensibleCopy } from '../../../common/records.js';
 import { compile, evaluate, freeSymbols, soleSymbol } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import { userName } from '../../../language/ir/symbols.js';
@@ -62,8 +61,8 @@ function* undefinedMethodParameters(
   scope: ReturnType<typeof scopeOf>,
 ): Generator<BrokenHypothesis, undefined> {
   // A step size 1/L or h_k/L is undefined if L = 0. A schedule may be undefined at k = 0 alone, where it is not used.
-  const constants = extensibleCopy(scope);
-  const firstIterations = [0, 1].map((k) => Object.assign(extensibleCopy(scope), { k: floatField.of(k) }));
+  const constants = { ...scope };
+  const firstIterations = [0, 1].map((k) => ({ ...scope, k: floatField.of(k) }));
   for (const name of Object.keys(theorem.method?.parameters ?? {})) {
     const formula = parameterFormula({ method: theorem.method!, with: theorem.methodArguments }, name);
     const symbols = freeSymbols(formula);

@@ -7,10 +7,11 @@
  * A condition on the run, such as `k >= 1`, is left to the test.
  */
 
-import * as fc from 'fast-check';
+import type * as fc from 'fast-check';
 import { freeSymbols } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import { conjuncts } from '../../../language/ir/traverse.js';
+import { drawOne } from '../../../numerics/draws.js';
 import type { Claim } from '../../definitions/claim.js';
 import { floatScopeOf } from '../setup/symbolValues.js';
 import type { TestCase } from '../setup/testCase.js';
@@ -61,7 +62,7 @@ function testCasesOf(underTest: TheoremUnderTest, claim: Claim, favorsHard: bool
 /** Returns undefined if no test case is found. It uses the bundled fast-check, whatever version the user has. */
 export function firstDraw(testCases: TestCaseArbitrary): TestCase | undefined {
   try {
-    return fc.sample(testCases, { seed: 1, numRuns: 1, examples: [] })[0];
+    return drawOne(testCases, 1);
   } catch (error) {
     if (error instanceof AttemptsExhausted) return undefined;
     throw error;

@@ -30,6 +30,7 @@ import { WORK_PER_SECOND, workDone } from '../../../common/work.js';
 import { compile, evaluate } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import { formulaText } from '../../../language/print/formula.js';
+import { drawOne } from '../../../numerics/draws.js';
 import { hash } from '../../../numerics/random.js';
 import { floatField } from '../../../numerics/spaces/float64.js';
 import type { ParameterRule } from '../../definitions/theorem.js';
@@ -136,6 +137,7 @@ interface RandomChoices {
 /**
  * The test cases of a theorem on some combinations of scenarios. Each satisfies the assumptions, ranges and conditions,
  * and shrinks to ones with fewer iterations, fewer coordinates and rounder numbers that also do.
+ * @internal
  */
 export class TestCaseArbitrary extends fc.Arbitrary<TestCase> {
   constructor(
@@ -179,8 +181,7 @@ export class TestCaseArbitrary extends fc.Arbitrary<TestCase> {
     // A test case from beyond the test ranges may stay there.
     const isWithinRanges = unlessDrawRejected(() => admissible(this.underTest, testCase));
     const underTest = isWithinRanges ? this.underTest : withHypothesesAsRanges(this.underTest);
-    return fc
-      .stream(simplerTestCases(this.underTest, testCase))
+    return simplerTestCases(this.underTest, testCase)
       .filter((simpler) => unlessDrawRejected(() => admissible(underTest, simpler)) === true)
       .map((simpler) => new fc.Value(simpler, undefined));
   }
@@ -307,11 +308,7 @@ export function drawTestCase(
   attempts?: number,
 ): TestCase {
   const testCases = new TestCaseArbitrary(underTest, [combination], { horizon, fixed, attempts });
-  return fc.sample(testCases, {
-    seed: hash(seed, underTest.seedName, combination.name, index),
-    numRuns: 1,
-    examples: [],
-  })[0];
+  return drawOne(testCases, hash(seed, underTest.seedName, combination.name, index));
 }
 
 /**
@@ -326,10 +323,7 @@ export function chooseParameters(
   fixed: TestCase['parameters'],
 ): TestCase['parameters'] | undefined {
   const [, longest] = underTest.theorem.horizon;
-  const chosen =
-    typeof positions === 'number'
-      ? fc.sample(positionsArbitrary(underTest), { seed: positions, numRuns: 1, examples: [] })[0]
-      : positions;
+  const chosen = typeof positions === 'number' ? drawOne(positionsArbitrary(underTest), positions) : positions;
   return unlessDrawRejected(() => parametersAt(underTest, instance, chosen, [longest, longest], fixed));
 }
 

@@ -23,10 +23,12 @@ const INTERIOR = fc
 const withEnds = (weight: number): fc.Arbitrary<number> =>
   fc.oneof({ weight, arbitrary: INTERIOR }, fc.constant(0), fc.constant(1));
 
+/** @internal */
 const POSITIONS = { interior: INTERIOR, integer: withEnds(3), real: withEnds(4) };
 
 /**
  * Returns random positions. Each end of a range of integers has the probability 1/5, and each end of an interval 1/6.
+ * @internal
  */
 export const positionArbitrary = (kind: keyof typeof POSITIONS): fc.Arbitrary<number> => POSITIONS[kind];
 

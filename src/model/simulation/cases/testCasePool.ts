@@ -6,8 +6,8 @@
  * cases to generate.
  */
 
-import * as fc from 'fast-check';
 import { append } from '../../../common/arrays.js';
+import { drawMany } from '../../../numerics/draws.js';
 import { hash } from '../../../numerics/random.js';
 import { isConditional, needsExactMeans } from '../../definitions/claim.js';
 import type { DeclaredCase } from '../../definitions/theorem.js';
@@ -132,7 +132,7 @@ function sampleCombination(
   const sample = (origin: 'drawn' | 'short', numRuns: number, range: readonly [number, number]): LabeledTestCase[] =>
     withAttempts[origin]((attempts) => {
       const arbitrary = new TestCaseArbitrary(underTest, [combination], { horizon: range, attempts });
-      const testCases = fc.sample(arbitrary, { seed: hash(seed, origin), numRuns, examples: [] });
+      const testCases = drawMany(arbitrary, hash(seed, origin), numRuns);
       return testCases.map((testCase) => ({ testCase, scenario: combination.name, origin }));
     });
   const [first, ...others] = sample('drawn', count, horizon);

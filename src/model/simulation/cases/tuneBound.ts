@@ -1,5 +1,4 @@
 /** Chooses the parameters that minimize a bound, and finds the number of iterations after which it reaches a target. */
-import { extensibleCopy } from '../../../common/records.js';
 import { compile } from '../../../language/ir/formula.js';
 import { float64 } from '../../../numerics/arithmetic.js';
 import type { ParameterRule } from '../../definitions/theorem.js';
@@ -113,7 +112,7 @@ function parameterSpace(
     return { name, axis, compute: coordinateMap(rule, digits) };
   });
   function valuesAt(point: readonly number[]): { scope: Values; free: Values } | undefined {
-    const scope = extensibleCopy(constants);
+    const scope = { ...constants };
     const free = { ...fixed };
     for (const { name, axis, compute } of parameters) {
       scope[name] = compute(scope, point[axis ?? 0]);

@@ -5,7 +5,6 @@
  */
 
 import { DefinitionError, UnsupportedError } from '../../../common/errors.js';
-import { extensibleCopy } from '../../../common/records.js';
 import { compile, freeSymbols } from '../../../language/ir/formula.js';
 import type { Expr } from '../../../language/ir/nodes.js';
 import { formulaText } from '../../../language/print/formula.js';
@@ -125,7 +124,7 @@ export function applicableSteps(
   testCase: TestCase,
 ): number[] | undefined {
   if (runner.underTest.theorem.computation || claims.some(({ when }) => !when)) return undefined;
-  const scope = extensibleCopy(runner.scope(testCase));
+  const scope = { ...runner.scope(testCase) };
   const measured = measuredSymbols(runner.underTest);
   const isKnown = (symbol: string): boolean => symbol === 'k' || (symbol in scope && !measured.has(symbol));
   if (!claims.every(({ when }) => freeSymbols(when!).every(isKnown))) return undefined;

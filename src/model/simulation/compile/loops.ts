@@ -114,7 +114,7 @@ export class Loops {
   /** Returns a sequence of code in which consecutive entrywise statements are fused. */
   joined(code: readonly Code[]): Code {
     const all: Code[] = [];
-    for (let from = 0; from < code.length; ) {
+    for (let from = 0; from < code.length;) {
       let to = from;
       while (to < code.length && this.byEntry.has(code[to])) to++;
       // Most iterations are a gradient and one loop. Merging the two saves a call, which is measurable.

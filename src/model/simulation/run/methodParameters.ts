@@ -1,6 +1,5 @@
 /** Turns the formulas of a method's parameters into the values that its `init` receives. */
 
-import { extensibleCopy } from '../../../common/records.js';
 import { withoutCounting } from '../../../common/work.js';
 import { compile, freeSymbols } from '../../../language/ir/formula.js';
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
@@ -19,7 +18,7 @@ export function methodParameters(
   scope: Readonly<Record<string, Scalar>>,
   A: Field,
 ): Record<string, unknown> {
-  const withCounter = extensibleCopy(scope);
+  const withCounter = { ...scope };
   const scopeAt = (k: number): typeof scope => {
     withCounter.k = A.of(k);
     return withCounter;

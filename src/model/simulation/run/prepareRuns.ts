@@ -7,7 +7,6 @@
  */
 
 import { DefinitionError, formatValue, InstanceError, UnsupportedError } from '../../../common/errors.js';
-import { extensibleCopy } from '../../../common/records.js';
 import { listed } from '../../../common/suggestions.js';
 import { countWork, withoutCounting } from '../../../common/work.js';
 import { keysOfMeasure, previousKey } from '../../../language/ir/formula.js';
@@ -168,7 +167,7 @@ function prepareMethod({ underTest, setup, scope, A, mode }: RunContext, horizon
       // The runs of a test case nearly always have the same initial values, and then use one scope.
       for (const symbol in initial)
         if (scopeWithInitialValues?.[symbol] !== initial[symbol]) scopeWithInitialValues = undefined;
-      scopeWithInitialValues ??= Object.assign(extensibleCopy(scope), initial);
+      scopeWithInitialValues ??= Object.assign({ ...scope }, initial);
       return { A, scope: scopeWithInitialValues, rows, roundingErrors: result.roundingErrors };
     },
   };
@@ -262,7 +261,7 @@ function runComputation(
   };
   return {
     A,
-    scope: Object.assign(extensibleCopy(scope), toArithmetic(constants)),
+    scope: Object.assign({ ...scope }, toArithmetic(constants)),
     rows: rows.map(toArithmetic),
     roundingErrors: rows.map(() => roundingErrors),
   };

@@ -1,6 +1,5 @@
 /** Reads the measures of a run at an iterate, and stores their values as rows. */
 
-import { extensibleCopy } from '../../../common/records.js';
 import { countWork } from '../../../common/work.js';
 import { initialKey, previousKey } from '../../../language/ir/formula.js';
 import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
@@ -92,7 +91,7 @@ export class RowRecorder {
       return;
     }
     for (let i = 0; i < length; i++) {
-      const row = extensibleCopy(shared);
+      const row = { ...shared };
       row.i = i;
       for (const [at, value] of values.entries()) if (isList(value)) row[names[at]] = value[i];
       this.rows.push(row);

@@ -1,6 +1,5 @@
 /** Joins the values of a row with the constants and parameters of its run, so that formulas can be evaluated. */
 
-import { extensibleCopy } from '../../../common/records.js';
 import { countWork } from '../../../common/work.js';
 import type { Field, Scalar } from '../../../numerics/spaces/space.js';
 import type { Measurements } from '../../definitions/theorem.js';
@@ -15,7 +14,7 @@ export function rowScope(
   A: Field,
 ): Record<string, Scalar> {
   countWork(2 * ROW_WORK);
-  return overwrite(extensibleCopy(scope), measurements, A);
+  return overwrite({ ...scope }, measurements, A);
 }
 
 /** Extends the scope of a run by successive rows, without allocating. Each result is valid until the next call. */
@@ -30,7 +29,7 @@ export function rowScopes(
     // If this row lacks a symbol of the previous one, reusing the scope would leave a stale value.
     for (const symbol in previousRow) if (!(symbol in measurements)) reusedScope = undefined;
     previousRow = measurements;
-    reusedScope = overwrite(reusedScope ?? extensibleCopy(scope), measurements, A);
+    reusedScope = overwrite(reusedScope ?? { ...scope }, measurements, A);
     return reusedScope;
   };
 }

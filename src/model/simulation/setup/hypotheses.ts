@@ -5,7 +5,6 @@
 
 import { maxOf } from '../../../common/arrays.js';
 import { UnsupportedError } from '../../../common/errors.js';
-import { extensibleCopy } from '../../../common/records.js';
 import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
 import { asInequality } from '../../../language/ir/inequalities.js';
 import type { Expr } from '../../../language/ir/nodes.js';
@@ -72,7 +71,7 @@ export function brokenIteration(
   values: Readonly<Record<string, number>>,
   last: number,
 ): number | undefined {
-  const scope = extensibleCopy(values);
+  const scope = { ...values };
   for (scope.k = 0; scope.k <= last; scope.k++) if (!holdsUpToRounding(condition, scope)) return scope.k;
   return undefined;
 }
@@ -82,7 +81,7 @@ const LATEST_START_OF_RANGE = 1e5;
 /** Returns an early iteration in the range of a condition such as `eta_k <= 1/L, ∀ k >= 5`, or 0 if it has no range. */
 export function startOfRange(condition: Expr, values: Readonly<Record<string, number>>): number {
   if (condition.op !== 'if') return 0;
-  const scope = extensibleCopy(values);
+  const scope = { ...values };
   for (scope.k = 0; scope.k <= LATEST_START_OF_RANGE; scope.k = Math.floor(1.1 * scope.k) + 1)
     if (evaluate(condition.args[0], scope)) return scope.k;
   return 0;

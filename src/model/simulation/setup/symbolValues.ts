@@ -1,7 +1,6 @@
 /** Computes the value of each symbol of a theorem in a test case: the constants of the problem, and the parameters. */
 
 import { formatValue, InstanceError, UnsupportedError } from '../../../common/errors.js';
-import { extensibleCopy } from '../../../common/records.js';
 import { withoutCounting } from '../../../common/work.js';
 import { compile } from '../../../language/ir/formula.js';
 import { plainKernels } from '../../../numerics/kernels.js';
@@ -31,7 +30,7 @@ export function constantsOf(
   const inputs = [underTest, instance, setup, A];
   if (!latestConstants || inputs.some((input, i) => input !== latestConstants!.inputs[i]))
     latestConstants = { inputs, constants: withoutCounting(() => computeConstants(underTest, instance, setup, A)) };
-  return extensibleCopy(latestConstants.constants);
+  return { ...latestConstants.constants };
 }
 
 /** The last result, which is needed again when parameters are generated, validated and used. */

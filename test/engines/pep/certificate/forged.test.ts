@@ -2,7 +2,7 @@
  * Tampers with a valid certificate file. The checker must reject the result, or verify the same statement as before.
  */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MalformedCertificate } from '../../../../src/engines/pep/certificate/certificate.js';
 import { certify } from '../../../../src/engines/pep/certificate/certify.js';
@@ -117,12 +117,12 @@ describe('recheck on forged files', () => {
     expect(verifiedStatement(JSON.stringify(certificate, null, 2))).toBe(certificate.description);
   });
 
-  it('rejects them, or proves the same statement', () => {
+  it('rejects them, or proves the same statement', async () => {
     const expectRejectedOrUnchanged = (text: string): void => {
       expect([undefined, certificate.description]).toContain(verifiedStatement(text));
     };
-    fc.assert(fc.property(forged, expectRejectedOrUnchanged), { seed: 1, numRuns: 500 });
-    fc.assert(fc.property(garbled, expectRejectedOrUnchanged), { seed: 2, numRuns: 300 });
+    await fc.assert(fc.property(forged, expectRejectedOrUnchanged), { seed: 1, numRuns: 500 });
+    await fc.assert(fc.property(garbled, expectRejectedOrUnchanged), { seed: 2, numRuns: 300 });
   });
 
   const [first, ...others] = certificate.program.constraints;

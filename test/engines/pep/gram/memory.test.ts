@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { InstanceError } from '../../../../src/common/errors.js';
 import type { Condition } from '../../../../src/engines/pep/classes/functionClass.js';
@@ -17,8 +17,8 @@ const taken = (count: number, products: number, values: number): number =>
   [...withinMemory('mine', 10, count, conditions(count, products, values))].length;
 
 describe('expectHorizon', () => {
-  it('accepts integers from 1 to several hundred', () => {
-    fc.assert(fc.property(fc.integer({ min: 1, max: 500 }), (horizon) => expectHorizon('mine', horizon)));
+  it('accepts integers from 1 to several hundred', async () => {
+    await fc.assert(fc.property(fc.integer({ min: 1, max: 500 }), (horizon) => expectHorizon('mine', horizon)));
   });
 
   it.each([0, -3, 2.5, Number.NaN, Number.POSITIVE_INFINITY])('refuses %s', (horizon) => {

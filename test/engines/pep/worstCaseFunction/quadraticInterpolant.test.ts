@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { quadraticInterpolant } from '../../../../src/engines/pep/worstCaseFunction/quadraticInterpolant.js';
 
@@ -8,9 +8,9 @@ const mu = 0.5;
 const L = 4;
 
 describe('quadraticInterpolant', () => {
-  it('goes through points of a quadratic, with curvatures in [mu, L] in every direction', () => {
+  it('goes through points of a quadratic, with curvatures in [mu, L] in every direction', async () => {
     const spectrum = fc.array(fc.double({ min: mu, max: L, noNaN: true }), { minLength: 4, maxLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(spectrum, fc.array(point, { minLength: 2, maxLength: 3 }), (lambda, xs) => {
         const points = xs.map((x) => ({
           x,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   averageLogE,
@@ -60,8 +60,8 @@ describe('BettingTest', () => {
     expectLevelKept(law, () => new BettingTest());
   });
 
-  it('is the average over LAMBDA of the products of 1 + lambda (y - 1)', () => {
-    fc.assert(
+  it('is the average over LAMBDA of the products of 1 + lambda (y - 1)', async () => {
+    await fc.assert(
       fc.property(observations, (ys) => {
         const test = new BettingTest();
         for (const y of ys) test.add(y);
@@ -71,8 +71,8 @@ describe('BettingTest', () => {
     );
   });
 
-  it('depends neither on looks in between nor on how the observations are cut into batches', () => {
-    fc.assert(
+  it('depends neither on looks in between nor on how the observations are cut into batches', async () => {
+    await fc.assert(
       fc.property(observations, (ys) => {
         const watched = new BettingTest();
         const unwatched = new BettingTest();
@@ -140,8 +140,8 @@ describe('SecondMomentTest', () => {
     expectLevelKept(laws[name], () => new SecondMomentTest(secondMoment));
   });
 
-  it('has factors below 1 - t U + t^2 U^2 / 2, whose expectation it divides by', () => {
-    fc.assert(
+  it('has factors below 1 - t U + t^2 U^2 / 2, whose expectation it divides by', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...TILT), fc.double({ min: 0, max: 1e6, noNaN: true }), (t, u) => {
         expect(Math.exp(-t * u)).toBeLessThanOrEqual((1 - t * u + (t * u) ** 2 / 2) * (1 + 1e-12));
       }),

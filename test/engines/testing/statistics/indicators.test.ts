@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BettingTest } from '../../../../src/engines/testing/statistics/betting.js';
 import { Tally } from '../../../../src/engines/testing/statistics/indicators.js';
@@ -13,9 +13,9 @@ const testProbability = (tallies: readonly Tally[]) =>
 fc.configureGlobal({ seed: 1 });
 
 describe('Tally', () => {
-  it('has the e-value of betting on indicator / delta', () => {
+  it('has the e-value of betting on indicator / delta', async () => {
     const deltas = fc.double({ min: 1e-3, max: 1, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(deltas, fc.array(fc.boolean(), { maxLength: 300 }), (delta, outcomes) => {
         const tally = new Tally(delta);
         const bets = new BettingTest();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   clopperPearsonUpper,
@@ -27,9 +27,9 @@ function missRate(name: LawName, n: number, misses: (sample: Float64Array) => bo
 }
 
 describe('hallUpper and hallLower', () => {
-  it('solve the transformed equation T + a T^2 / 3 + a^2 T^3 / 27 + a / 6 = -+z', () => {
+  it('solve the transformed equation T + a T^2 / 3 + a^2 T^3 / 27 + a / 6 = -+z', async () => {
     const range = (min: number, max: number) => fc.double({ min, max, noNaN: true });
-    fc.assert(
+    await fc.assert(
       fc.property(range(-5, 5), fc.integer({ min: 64, max: 4096 }), range(1, 4), (skewness, n, z) => {
         const summary = { n, mean: 0, sd: Math.sqrt(n), skewness, effectiveRuns: n };
         const a = skewness / Math.sqrt(n);
@@ -92,9 +92,9 @@ describe('provenLower', () => {
 });
 
 describe('clopperPearsonUpper', () => {
-  it('is the p at which that many hits or fewer have probability alpha', () => {
+  it('is the p at which that many hits or fewer have probability alpha', async () => {
     const cases = fc.integer({ min: 1, max: 60 }).chain((n) => fc.tuple(fc.constant(n), fc.nat(n - 1)));
-    fc.assert(
+    await fc.assert(
       fc.property(cases, fc.double({ min: 1e-6, max: 0.5, noNaN: true }), ([n, hits], alpha) => {
         const p = clopperPearsonUpper(hits, n, alpha);
         let probability = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { MeanClaim } from '../../../../src/engines/testing/statistics/claim.js';
 import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.js';
@@ -35,8 +35,8 @@ const measured = fc
   .map((xs) => xs.map((x) => x / 1e3));
 
 describe('SampledMean', () => {
-  it('measures means in units of the bound', () => {
-    fc.assert(
+  it('measures means in units of the bound', async () => {
+    await fc.assert(
       fc.property(positive, measured, (bound, xs) => {
         const cell = new SampledMean({ bound });
         for (const x of xs) cell.add(x);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   apply,
@@ -22,8 +22,8 @@ const matrix = (rows: number, columns: number) =>
   fc.array(fc.array(entry, { minLength: columns, maxLength: columns }), { minLength: rows, maxLength: rows });
 
 describe('eigenvectors', () => {
-  it('satisfy Av = lambda v, in ascending order of lambda', () => {
-    fc.assert(
+  it('satisfy Av = lambda v, in ascending order of lambda', async () => {
+    await fc.assert(
       fc.property(matrix(3, 3), (A) => {
         const S = plusRows(A, 1, transpose(A));
         const found = eigenvectors(S);

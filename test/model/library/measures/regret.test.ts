@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { linearOnBox } from '../../../../scenarios/online/linear-on-box.js';
 import { literal } from '../../../../src/language/ir/build.js';
@@ -14,9 +14,9 @@ import { floatField } from '../../../../src/numerics/spaces/float64.js';
 import { expectClose } from '../../../support/expectClose.js';
 
 describe('regret and gradientHistory', () => {
-  it('agree with a direct simulation of AdaGrad on an interval', () => {
+  it('agree with a direct simulation of AdaGrad on an interval', async () => {
     const slopes = fc.array(fc.integer({ min: -4, max: 4 }), { minLength: 1, maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(slopes, fc.double({ min: -1, max: 1, noNaN: true }), (given, start) => {
         const rounds = 12;
         const problem = linearOnBox.build({ radius: 1, slopes: given.map((slope) => [slope]), start: [start] });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { coveringQuadratics } from '../../../../scenarios/finite-sum/interpolating-quadratics.js';
 import { tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.js';
@@ -126,8 +126,8 @@ describe('lengths of steps', () => {
     for (const step of steps) expect(step).toBeLessThanOrEqual(0.2 * (1 + 1e-12));
   });
 
-  it('are the longest trial steps with sufficient decrease in a line search', () => {
-    fc.assert(
+  it('are the longest trial steps with sufficient decrease in a line search', async () => {
+    await fc.assert(
       fc.property(
         fc.double({ min: 0.2, max: 4, noNaN: true }),
         fc.double({ min: 0.5, max: 0.9, noNaN: true }),

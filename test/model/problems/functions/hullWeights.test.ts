@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hullWeights } from '../../../../scenarios/shared/functions/hullWeights.js';
 import { combination, difference, dot } from '../../../../src/model/problems/functions/fieldVectors.js';
@@ -21,8 +21,8 @@ describe('hullWeights', () => {
   it.each([
     ['float64', floatField],
     ['60 digits', many],
-  ])('gives weights that meet the optimality conditions in %s', (_, A) => {
-    fc.assert(
+  ])('gives weights that meet the optimality conditions in %s', async (_, A) => {
+    await fc.assert(
       fc.property(program, ({ x, points, costs, curvature }) => {
         const to = x.map(A.of);
         const ys = points.map((y) => y.map(A.of));
@@ -42,13 +42,13 @@ describe('hullWeights', () => {
     );
   });
 
-  it('finds a point in a nearly flat hull', () => {
+  it('finds a point in a nearly flat hull', async () => {
     const corners = [
       [0, 0],
       [0.1, 0],
       [4, 1e-6],
     ];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.double({ min: 0, max: 0.1, noNaN: true }), (a) => {
         const x = [(4 + a) / 2, 5e-7] as unknown as Scalar[];
         const ys = corners as unknown as Scalar[][];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
 import { logCosh } from '../../../../scenarios/shared/functions/logCosh.js';
 import {
@@ -37,8 +37,8 @@ const links: Record<string, (parameter: number) => Link> = {
 };
 
 describe.each(Object.entries(links))('the link %s', (_name, link) => {
-  it('has a float64 form that agrees with the generic one, and the slope of its values', () => {
-    fc.assert(
+  it('has a float64 form that agrees with the generic one, and the slope of its values', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const random = stream('links', seed);
         const t = random.normal() * 10 ** (1 - 3 * random.uniform());

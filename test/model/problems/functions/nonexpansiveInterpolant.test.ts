@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { nonexpansiveInterpolant } from '../../../../scenarios/shared/functions/nonexpansiveInterpolant.js';
 import { floatField } from '../../../../src/numerics/spaces/float64.js';
@@ -29,8 +29,8 @@ const apart = (x: readonly number[], y: readonly number[]): number => Math.hypot
 const SLACK = 1e-9;
 
 describe('nonexpansiveInterpolant', () => {
-  it('is nonexpansive with fixed point 0, whatever the data are', () => {
-    fc.assert(
+  it('is nonexpansive with fixed point 0, whatever the data are', async () => {
+    await fc.assert(
       fc.property(pairs, point, point, (data, x, y) => {
         const [tx, ty, t0] = images([x, y, [0, 0]], data);
         expect(apart(tx, ty)).toBeLessThanOrEqual(apart(x, y) + SLACK);
@@ -40,8 +40,8 @@ describe('nonexpansiveInterpolant', () => {
     );
   });
 
-  it('takes each point to its image where a nonexpansive map does: here a turn followed by a projection', () => {
-    fc.assert(
+  it('takes each point to its image where a nonexpansive map does: here a turn followed by a projection', async () => {
+    await fc.assert(
       fc.property(
         fc.array(point, { minLength: 1, maxLength: 6 }),
         fc.double({ min: -3, max: 3, noNaN: true }),

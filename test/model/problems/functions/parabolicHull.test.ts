@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parabolicHull } from '../../../../scenarios/shared/functions/parabolicHull.js';
 import { plainKernels } from '../../../../src/numerics/kernels.js';
@@ -13,8 +13,8 @@ const hull = fc.array(fc.record({ anchor: point, height: fc.integer({ min: 0, ma
 const ROUNDING = 1e-10;
 
 describe('parabolicHull', () => {
-  it('meets the interpolation conditions of its curvatures at any two points', () => {
-    fc.assert(
+  it('meets the interpolation conditions of its curvatures at any two points', async () => {
+    await fc.assert(
       fc.property(hull, fc.constantFrom(-4, -1, 0, 0.5), point, point, (vertices, mu, a, b) => {
         const L = 4;
         const f = parabolicHull(

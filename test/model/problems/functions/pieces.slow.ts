@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { tanhNetwork } from '../../../../scenarios/non-convex/tanh-network.js';
 import { constant } from '../../../../scenarios/shared/functions/constant.js';
@@ -158,8 +158,8 @@ const pieces: Record<string, Draw> = {
 };
 
 describe.each(Object.entries(pieces))('the piece %s', (_name, draw) => {
-  it('has a float64 kernel that agrees with its generic form, and the gradient of its values', () => {
-    fc.assert(
+  it('has a float64 kernel that agrees with its generic form, and the gradient of its values', async () => {
+    await fc.assert(
       fc.property(fc.integer(), fc.integer({ min: 1, max: 5 }), (seed, d) => {
         const random = stream('pieces', seed);
         const size = 10 ** (1 - 3 * random.uniform());

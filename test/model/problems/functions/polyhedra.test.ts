@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { maxOfAffineProximal, polytope } from '../../../../scenarios/shared/functions/polyhedra.js';
 import { floatField as A } from '../../../../src/numerics/spaces/float64.js';
@@ -12,8 +12,8 @@ const scalars = (x: readonly number[]): Scalar[] => x.map(A.of);
 const ROUNDING = 1e-12;
 
 describe('polytope', () => {
-  it('satisfies the variational inequality of the projection at every vertex', () => {
-    fc.assert(
+  it('satisfies the variational inequality of the projection at every vertex', async () => {
+    await fc.assert(
       fc.property(fc.array(point, { minLength: 1, maxLength: 6 }), point, (vertices, x) => {
         const set = polytope(vertices);
         const out = scalars(x);
@@ -43,14 +43,14 @@ describe('polytope', () => {
     expect(A.toNumber(set.value(A, out))).toBe(0);
   });
 
-  it('counts a projection as feasible if vertices nearly coincide', () => {
+  it('counts a projection as feasible if vertices nearly coincide', async () => {
     const size = fc.oneof(
       fc.constant(0),
       fc.double({ min: 0, max: 1e-4, noNaN: true }),
       fc.double({ min: 0, max: 5, noNaN: true }),
     );
     const triple = fc.tuple(size, size, size);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(triple, { minLength: 2, maxLength: 6 }), fc.tuple(number, number, number), (vertices, x) => {
         const set = polytope(vertices);
         const out = scalars(x);
@@ -67,9 +67,9 @@ describe('polytope', () => {
 });
 
 describe('maxOfAffineProximal', () => {
-  it('is soft thresholding for the absolute value', () => {
+  it('is soft thresholding for the absolute value', async () => {
     const { prox } = maxOfAffineProximal([[1], [-1]], [0, 0]);
-    fc.assert(
+    await fc.assert(
       fc.property(number, fc.constantFrom(0.5, 2), (x, step) => {
         const out = scalars([x]);
         prox(A, out, A.of(step), out);

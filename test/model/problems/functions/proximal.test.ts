@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { absoluteQuadratic } from '../../../../scenarios/weakly-convex/absolute-quadratic.js';
 import { minimaxConcavePenalty } from '../../../../scenarios/weakly-convex/minimax-concave-penalty.js';
@@ -31,8 +31,8 @@ function expectMinimal(phi: (y: number) => number, x: number, step: number, foun
 }
 
 describe('proximal steps', () => {
-  it('of the l1 norm minimize, and agree in float64 and in many digits', () => {
-    fc.assert(
+  it('of the l1 norm minimize, and agree in float64 and in many digits', async () => {
+    await fc.assert(
       fc.property(number, fc.double({ min: 0.01, max: 3, noNaN: true }), (x, step) => {
         const [fast, exact] = steps(l1Norm(1.5).prox, x, step);
         expect(Math.abs(fast - exact)).toBeLessThanOrEqual(8 * Number.EPSILON * Math.max(1, Math.abs(x), step));
@@ -54,8 +54,8 @@ describe('proximal steps', () => {
     ['|x^2 - 1| on [-2, 2]', absoluteQuadratic.build({ weights: [1], root: 1, boxRatio: 2, relativeStart: [0] }), 0.5],
     ['the minimax concave penalty', minimaxConcavePenalty.build({ weights: [1.5], width: 2, start: [1] }), 4 / 3],
   ];
-  it.each(weaklyConvex)('of %s minimize where the subproblem is convex', (_name, problem, longest) => {
-    fc.assert(
+  it.each(weaklyConvex)('of %s minimize where the subproblem is convex', async (_name, problem, longest) => {
+    await fc.assert(
       fc.property(number, fc.double({ min: 0.01, max: 0.99, noNaN: true }), (x, share) => {
         const [fast, exact] = steps(problem.proximalPoint!, x, share * longest);
         expect(Math.abs(fast - exact)).toBeLessThanOrEqual((64 * Number.EPSILON * 10) / (1 - share));

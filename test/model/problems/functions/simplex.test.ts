@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { simplexSet } from '../../../../src/model/problems/functions/sets.js';
 import { floatField } from '../../../../src/numerics/spaces/float64.js';
@@ -13,8 +13,8 @@ function project(x: readonly number[]): number[] {
 }
 
 describe('simplexSet', () => {
-  it('projects onto the simplex', () => {
-    fc.assert(
+  it('projects onto the simplex', async () => {
+    await fc.assert(
       fc.property(point, (x) => {
         expect(floatField.toNumber(simplexSet.value(floatField, project(x) as unknown as Scalar[]))).toBe(0);
       }),
@@ -22,8 +22,8 @@ describe('simplexSet', () => {
     );
   });
 
-  it('projects at an obtuse angle to every corner, which is what makes the projection nearest', () => {
-    fc.assert(
+  it('projects at an obtuse angle to every corner, which is what makes the projection nearest', async () => {
+    await fc.assert(
       fc.property(point, (x) => {
         const p = project(x);
         const residual = x.map((xi, i) => xi - p[i]);

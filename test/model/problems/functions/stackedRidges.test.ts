@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { absolute, huberLink, logistic, square } from '../../../../src/model/problems/functions/links.js';
 import { ridges } from '../../../../src/model/problems/functions/ridges.js';
@@ -34,8 +34,8 @@ const sums = fc
 const arena = new Arena(1 << 22, 1 << 20);
 
 describe('StackedRidges', () => {
-  it('has the values and gradients of its functions, bit for bit', () => {
-    fc.assert(
+  it('has the values and gradients of its functions, bit for bit', async () => {
+    await fc.assert(
       fc.property(sums, ({ link, terms, x }) =>
         arena.during(() => {
           const functions = terms.map(({ row, offset, weight }) => ridges(link, [row], [offset], [weight]));
@@ -98,8 +98,8 @@ describe('interpretFloat', () => {
     return floatsOf(x);
   }
 
-  it('samples stacked ridges as it samples any functions, to rounding', () => {
-    fc.assert(
+  it('samples stacked ridges as it samples any functions, to rounding', async () => {
+    await fc.assert(
       fc.property(sums, ({ link, terms, x }) =>
         arena.during(() => {
           const components = terms.map(({ row, offset, weight }) => ridges(link, [row], [offset], [weight]));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cosineWaves } from '../../../../scenarios/second-order/cosine-waves.js';
 import { cubicBowl } from '../../../../scenarios/second-order/cubic-bowl.js';
@@ -9,8 +9,8 @@ const A = precise as unknown as Field;
 const number = (from: number, to: number) => fc.double({ min: from, max: to, noNaN: true });
 
 describe('cubicStep', () => {
-  it('solves its equation to the digits of the arithmetic: (H + M ||d|| / 2) d = -g', () => {
-    fc.assert(
+  it('solves its equation to the digits of the arithmetic: (H + M ||d|| / 2) d = -g', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(number(0.1, 10), number(-2, 2), number(0.01, 5)), { minLength: 1, maxLength: 4 }),
         number(0.1, 10),
@@ -34,12 +34,12 @@ describe('cubicStep', () => {
     );
   });
 
-  it('leaves maxima and saddles: H + M ||d|| / 2 is not negative', () => {
+  it('leaves maxima and saddles: H + M ||d|| / 2 is not negative', async () => {
     const anywhere = fc.array(fc.tuple(number(0.1, 10), fc.oneof(number(-6, 6), fc.constant(0))), {
       minLength: 1,
       maxLength: 4,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(anywhere, number(0.1, 10), (coordinates, M) => {
         const weights = coordinates.map(([weight]) => weight);
         const x = coordinates.map(([, xi]) => A.of(xi));

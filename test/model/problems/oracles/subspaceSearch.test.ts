@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { huber } from '../../../../scenarios/convex/huber.js';
 import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.js';
@@ -17,8 +17,8 @@ function onMachine<T>(problem: Problem, what: (machine: Interpretation) => T): T
 }
 
 describe('subspaceSearch', () => {
-  it('leaves a gradient orthogonal to all directions, whether or not they depend on each other', () => {
-    fc.assert(
+  it('leaves a gradient orthogonal to all directions, whether or not they depend on each other', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 40 }), (seed) => {
         const problem = rotatedQuadratic.build(sample(rotatedQuadratic.instance, seed));
         onMachine(problem, (machine) => {

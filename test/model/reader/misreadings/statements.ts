@@ -1,11 +1,12 @@
 /** The statements that the searches for misreadings change, and how those searches draw their cases. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { BoundlabError } from '../../../../src/common/errors.js';
 import type { Theorem } from '../../../../src/model/definitions/theorem.js';
 import { EXAMPLES } from '../../../../src/model/reader/fields/examples.js';
 import { theoremFromJson } from '../../../../src/model/reader/json.js';
+import { drawOne } from '../../../../src/numerics/draws.js';
 import { formulasIn, read, tableRows } from '../../../docs/pages.js';
 import { byTier, SEED } from '../../../support/tiers.js';
 
@@ -39,10 +40,7 @@ export function readingOf({ method, assumes, where, claim: [claim] }: Statement)
  */
 export function expectNoFinding<T>(cases: readonly T[], draws: number, findings: (item: T) => string[]): void {
   const count = Math.min(cases.length, byTier({ gate: draws, release: 10 * draws }));
-  const [drawn] = fc.sample(fc.subarray([...cases], { minLength: count, maxLength: count }), {
-    seed: SEED,
-    numRuns: 1,
-  });
+  const drawn = drawOne(fc.subarray([...cases], { minLength: count, maxLength: count }), SEED);
   expect(drawn.flatMap(findings)).toEqual([]);
 }
 

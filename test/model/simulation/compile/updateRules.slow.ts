@@ -1,6 +1,6 @@
 /** Compares the compiled loops of random update rules with plain vector operations. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Space } from '../../../../src/numerics/spaces/space.js';
 import { run } from './updateRulesFixtures.js';
@@ -35,7 +35,7 @@ const vectorTexts = fc.letrec<{ vector: string; number: string }>((tie) => {
 }).vector;
 
 describe('a compiled update rule', () => {
-  it('computes the same bits in loops and by the operations of a space', () => {
+  it('computes the same bits in loops and by the operations of a space', async () => {
     const steps = fc
       .tuple(vectorTexts, vectorTexts, vectorTexts, vectorTexts)
       .map(([a, b, c, d]) => [
@@ -46,7 +46,7 @@ describe('a compiled update rule', () => {
         `x+ = ${c} + z`,
         `v+ = ${d} - x+`,
       ]);
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (steps) => {
         const given = { eta: 0.3, beta: 0.7 };
         expect(run(steps, given)).toEqual(run(steps, given, 3, withoutLoops));
