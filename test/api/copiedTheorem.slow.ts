@@ -16,7 +16,7 @@ it('is taken by the functions of the library', async () => {
   expect(worstCase(copy, { steps: 1, set: { eta: 1, mu: 0.1 } }).value).toBeLessThan(1);
   expect(run(copy, { on, steps: 3 }).curves).toHaveLength(1);
   expect(run({ mine: copy }, { on, steps: 3 }).curves).toMatchObject([{ name: 'mine' }]);
-  expect(await fc.sample(problems(copy), 1)).toHaveLength(1);
+  expect(await fc.sample(problems(copy), { numRuns: 1 })).toHaveLength(1);
   expect(copy).toHold({ quick: true });
 });
 

@@ -6,6 +6,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import * as fc from 'fast-check';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { emptyFolder } from '../cli/boundlab.js';

@@ -166,6 +166,6 @@ describe('the option scenarios', () => {
   });
 
   it('is not needed to draw one problem', async () => {
-    expect((await fc.sample(problems(logCosh), 1))[0].start).toEqual([5]);
+    expect((await fc.sample(problems(logCosh), { numRuns: 1 }))[0].start).toEqual([5]);
   });
 });

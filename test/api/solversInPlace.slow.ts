@@ -34,10 +34,10 @@ it('draws the same problems after a solver has changed them', async () => {
   expect(JSON.stringify(await draw())).toBe(before);
 });
 
-it('tolerates infeasibility only of the size of a rounding error', () => {
-  const problem = fc
-    .sample(composite, { numRuns: 500 })
-    .find(({ scenario, dimension }) => scenario === 'convex/square-on-simplex' && dimension > 2)!;
+it('tolerates infeasibility only of the size of a rounding error', async () => {
+  const problem = (await fc.sample(composite, { numRuns: 500 })).find(
+    ({ scenario, dimension }) => scenario === 'convex/square-on-simplex' && dimension > 2,
+  )!;
   const solution = istaInPlace(problem, problem.start);
   const claimAt = (x: number[]) => checkIterate(ISTA, { problem, k: STEPS, iterates: [x] }).claims[0];
   const outside = { verdict: 'violated', reason: expect.stringContaining('outside the feasible set') };

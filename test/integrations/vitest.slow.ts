@@ -1,6 +1,8 @@
 /** Tests the vitest matchers of the package. */
 
 import { spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import '../../src/vitest.js';
@@ -77,11 +79,12 @@ function runVitest(files: Readonly<Record<string, string>>, ...flags: string[]) 
     'run',
     '--globals',
     '--reporter=json',
+    '--outputFile=results.json',
     '--maxWorkers=1',
     ...flags,
   ];
-  const { stdout } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
-  const { testResults } = JSON.parse(stdout.slice(stdout.indexOf('{')));
+  spawnSync(process.execPath, args, { cwd: folder });
+  const { testResults } = JSON.parse(readFileSync(join(folder, 'results.json'), 'utf8'));
   return testResults.flatMap(({ assertionResults }: { assertionResults: object[] }) => assertionResults);
 }
 

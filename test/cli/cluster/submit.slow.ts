@@ -141,7 +141,9 @@ describe('shards', () => {
   });
 
   it('pass their arguments through a shell unchanged', async () => {
-    const words = (await fc.sample(fc.string({ unit: 'binary-ascii' }), 200)).map((word) => word.replaceAll('\0', ''));
+    const words = (await fc.sample(fc.string({ unit: 'binary-ascii' }), { numRuns: 200 })).map((word) =>
+      word.replaceAll('\0', ''),
+    );
     const { stdout } = spawnSync('sh', ['-c', `printf '%s\\0' ${shellLine(words)}`], { encoding: 'utf8' });
     expect(stdout.split('\0').slice(0, -1)).toEqual(words);
   });

@@ -24,7 +24,7 @@ const testCases = new TestCaseArbitrary(underTest, scenarioCombinations(underTes
 
 describe('the arbitrary of test cases', () => {
   it('generates admissible ones, with the ends of closed ranges but not of open ones', async () => {
-    const drawn = await fc.sample(testCases, 200);
+    const drawn = await fc.sample(testCases, { numRuns: 200 });
     expect(drawn.every((testCase) => admissible(underTest, testCase))).toBe(true);
     const values = drawn.map(({ parameters }) => parameters.a);
     expect([Math.min(...values), Math.max(...values)]).toEqual([0.002, 2]);
