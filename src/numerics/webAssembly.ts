@@ -9,7 +9,7 @@ export interface Memory {
 /** The part of the API that is used here. The project is compiled without the types of browsers and of Node. */
 declare const WebAssembly: {
   validate(bytes: Uint8Array): boolean;
-  Memory: new (limits: { initial: number }) => Memory;
+  Memory: new (limits: { initial: number; maximum: number }) => Memory;
   Module: new (bytes: Uint8Array) => object;
   Instance: new (module: object, imports: object) => { readonly exports: unknown };
 };
@@ -21,7 +21,7 @@ export const PAGE = 65536;
 /** The requests that have failed. V8 collects all garbage several times before it refuses one. */
 const refused = new Set<unknown>();
 
-/** V8 reserves about 10 GB of addresses around each memory, which a limit on virtual memory forbids. */
+/** V8 reserves 8 GB of addresses around each memory, which a limit on virtual memory forbids. */
 function reserve<T>(request: unknown, create: () => T): T {
   try {
     if (!refused.has(request)) return create();
@@ -39,8 +39,11 @@ function reserve<T>(request: unknown, create: () => T): T {
 export const isSupported = (bytes: Uint8Array): boolean => WebAssembly.validate(bytes);
 
 /** Returns a memory of zeros. Pages that are never touched cost nothing. */
-export const createMemory = (bytes: number): Memory =>
-  reserve(bytes, () => new WebAssembly.Memory({ initial: Math.ceil(bytes / PAGE) }));
+export function createMemory(bytes: number): Memory {
+  const pages = Math.ceil(bytes / PAGE);
+  // Without a maximum, V8 reserves 4 GB to grow into, even with --disable-wasm-trap-handler.
+  return reserve(bytes, () => new WebAssembly.Memory({ initial: pages, maximum: pages }));
+}
 
 const modules = new Map<string, object>();
 

@@ -76,16 +76,34 @@ describe.runIf(IS_POSIX)('in a shell', () => {
 
   it('names an unwritable temporary folder', () => {
     const folder = emptyFolder();
+    // Not even root can create a folder inside a file.
     const { status, stderr } = shell(
-      `TMPDIR=/absent boundlab check ${writeText(folder, 'a.json', FALSE_JSON)}`,
+      `TMPDIR=a.json/absent boundlab check ${writeText(folder, 'a.json', FALSE_JSON)}`,
       folder,
     );
     expect([status, stderr]).toEqual([2, expect.stringMatching(/cannot write to the temporary folder.*TMPDIR/s)]);
   });
 
-  it.runIf(process.platform === 'linux' && process.arch === 'x64')('names a limit on virtual memory', () => {
-    const { status, stderr } = shell('ulimit -v 6000000; boundlab check gd/pl-linear --workers 1', emptyFolder());
-    expect([status, stderr]).toEqual([2, expect.stringContaining('--disable-wasm-trap-handler')]);
+  describe.runIf(process.platform === 'linux' && process.arch === 'x64')('with a limit on virtual memory', () => {
+    const REMEDY = '--disable-wasm-trap-handler';
+    const IN_THREADS = 'boundlab check gd/pl-linear gd/convex-last-iterate-exact --quick --workers 2';
+
+    it.each([
+      [2, 'boundlab check gd/pl-linear --quick --workers 1'],
+      [20, IN_THREADS],
+    ])('names the remedy at %d GB', (gigabytes, command) => {
+      const { status, stderr } = shell(`ulimit -v ${gigabytes * 1e6}; ${command}`, emptyFolder());
+      expect([status, stderr]).toEqual([2, expect.stringContaining(REMEDY)]);
+    });
+
+    // Under a low limit, Node applies the remedy itself.
+    it.each([
+      [16, ''],
+      [20, REMEDY],
+    ])('works at %d GB with the options "%s"', (gigabytes, options) => {
+      const line = `ulimit -v ${gigabytes * 1e6}; export NODE_OPTIONS=${options}; ${IN_THREADS}`;
+      expect(shell(line, emptyFolder()).status).toBe(0);
+    });
   });
 });
 

@@ -13,10 +13,13 @@ export interface SerializedError {
   readonly stack?: string;
 }
 
+/** Node also ends a worker with this error if the system refuses the addresses for a WebAssembly memory. */
 const OUT_OF_MEMORY = {
   where: 'boundlab',
   problem: 'a worker ran out of memory',
-  advice: 'Use fewer --workers, or raise the limit of each with NODE_OPTIONS=--max-old-space-size=4096 (in MB).',
+  advice:
+    'Use fewer --workers, or raise the limit of each with NODE_OPTIONS=--max-old-space-size=8192 (in MB). ' +
+    'If `ulimit -v` shows a limit, set NODE_OPTIONS=--disable-wasm-trap-handler.',
 };
 
 /** Classifies an error before it leaves its thread, because the transfer does not preserve its class. */
