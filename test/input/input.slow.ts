@@ -1,6 +1,7 @@
 /** Tests that corrupted input gives a clear error within limits of time and memory, and never a crash. */
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { asUsageError } from '../../src/cli/terminal/usage.js';
 import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
 import { stream } from '../../src/numerics/random.js';
 import { byTier, SEED } from '../support/tiers.js';
@@ -18,8 +19,9 @@ const SENTENCE = 1200;
 /** Returns the reason why an error is not an acceptable message for the user, if there is one. */
 function defectOf(error: unknown): string | undefined {
   if (!(error instanceof Error)) return `${String(error)} was thrown`;
+  if (error.name === 'CommanderError') return defectOf(asUsageError(error));
   if (error.message === USER_ERROR) return undefined;
-  const told = error instanceof BoundlabError || error instanceof UnsupportedError || error.name === 'CommanderError';
+  const told = error instanceof BoundlabError || error instanceof UnsupportedError;
   if (!told) return error.stack;
   const { message } = error;
   return message.includes('\n') || message.length > SENTENCE ? `no sentence: ${message.slice(0, 200)}` : undefined;

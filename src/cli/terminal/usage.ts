@@ -14,3 +14,14 @@ export const isTheoremFile = (argument: string): boolean => isCodeFile(argument)
 export const EXIT = { passed: 0, failed: 1, usage: 2, inconclusive: 3, SIGINT: 130, SIGTERM: 143 } as const;
 
 export const EXIT_BY_OUTCOME = { holds: EXIT.passed, violated: EXIT.failed, inconclusive: EXIT.inconclusive };
+
+/** Commander quotes an argument of any length. */
+const LONGEST_PROBLEM = 300;
+
+/** Words an error of commander, whose second line may be a suggestion in parentheses, like our own. */
+export function asUsageError({ message }: Error): UsageError {
+  const [text, hint = ''] = message.replace(/^error: /, '').split('\n');
+  const advice = `${hint.replace(/[()]/g, '').trim()} See boundlab --help.`.trim();
+  const problem = text.length > LONGEST_PROBLEM ? `${text.slice(0, LONGEST_PROBLEM)}...` : text.replace(/\.$/, '');
+  return new UsageError({ where: 'boundlab', problem, advice });
+}
