@@ -20,6 +20,7 @@ import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.js';
 import type { Stream } from '../../../numerics/random.js';
 import { auditDecision, decide } from '../confirm/confirm.js';
 import { hasExactProbability } from '../confirm/confirmProbability.js';
+import { isHarmlessNaN } from '../confirm/longRunArtifacts.js';
 import { attempt } from '../proposals/attempt.js';
 import { estimateRatios } from '../sampling/sampled.js';
 import type { Violation } from '../verdict/claimResult.js';
@@ -244,6 +245,8 @@ export class SearchObjective {
     if (audited.outcome === 'violated') this.refuted.set(index, audited.violation);
     // A comparison whose sides both overflow in high precision decides nothing.
     if (audited.outcome !== 'unknown' || audited.isOverflow) return;
+    const isLate = (largest.at.k ?? 0) > this.options.middle;
+    if (audited.isUndefined && isLate && isHarmlessNaN(runner, claim, testCase)) return;
     this.open.set(index, audited.reason);
     if (audited.unaudited) this.unaudited.set(index, audited.unaudited);
   }

@@ -17,7 +17,7 @@ import type { TestCase } from '../../../model/simulation/setup/testCase.js';
 import { writtenText } from '../../../model/simulation/text/describe.js';
 import { hash } from '../../../numerics/random.js';
 import type { Decision } from '../confirm/confirm.js';
-import { isArtifact } from '../longRuns/artifacts.js';
+import { isArtifact } from '../confirm/longRunArtifacts.js';
 import { extendedLengths } from '../longRuns/computations.js';
 import { findMeanSquareSuspect } from '../longRuns/meanSquare.js';
 import { findShortSuspect } from '../longRuns/shortRuns.js';

@@ -12,9 +12,9 @@ import { type ComparisonRecord, comparisonRecords } from '../../../model/simulat
 import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
 import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
 import { FLOAT_SLACK } from '../../../model/simulation/tolerances.js';
-import { doubtfulAssumptionOn } from '../confirm/hypothesisGate.js';
 import { attemptFarOut } from '../proposals/attempt.js';
 import { confirmationLimit } from '../verdict/budget.js';
+import { doubtfulAssumptionOn } from './hypothesisGate.js';
 
 /** The number of random runs in which a NaN is looked for. A rarer one remains unexplained. */
 const RUNS = 16;
@@ -25,7 +25,11 @@ const isNaNRecord = ({ comparison }: ComparisonRecord): boolean => comparison.ou
 export function isArtifact(runner: TestRunner, claim: Claim, testCase: TestCase, isUndefined = false): boolean {
   // A long run leaves the region in which the constant of a hypothesis was estimated.
   if (doubtfulAssumptionOn(runner.underTest, testCase.instance)) return true;
-  if (!isUndefined) return false;
+  return isUndefined && isHarmlessNaN(runner, claim, testCase);
+}
+
+/** Tests whether a long run has its NaN only after it has converged, or only in float64. */
+export function isHarmlessNaN(runner: TestRunner, claim: Claim, testCase: TestCase): boolean {
   const entry: LabeledTestCase = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'drawn' };
   const recordsOf = (run: number): ComparisonRecord[] =>
     attemptFarOut(() => comparisonRecords(runner, claim, entry, { run, mode: 'every-run' })) ?? [];
