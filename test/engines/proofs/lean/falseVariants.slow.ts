@@ -1,4 +1,4 @@
-/** Tests that Lean rejects exported proofs whose statement was changed. It runs only if Lean is installed. */
+/** Tests that Lean rejects exported proofs whose statement was changed. Without Lean, it tests only the changes. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { checkWithLean, compilePrelude, findLean } from '../../../../src/api/node/lean.js';
 import { leanFile } from '../../../../src/engines/proofs/lean/file.js';
@@ -7,7 +7,7 @@ import { library } from '../../../support/library.js';
 
 type Change = readonly [from: string, to: string];
 
-/** For the first claim of several kinds of theorems, changes that make it false. */
+/** For the first exported claim of several kinds of theorems, changes that make it false. */
 const VARIANTS: Readonly<Record<string, Readonly<Record<string, Change>>>> = {
   'gd/convex-last-iterate-exact': {
     'a smaller constant': ['h + 2)', 'h + 3)'],
@@ -30,11 +30,20 @@ const TIMEOUT = 1_200_000;
 
 function exported(id: string): string {
   const theorem = library.theorems[id];
-  const firstProved = theorem.claims.findIndex(({ proof }) => proof);
-  return exportClaim(id, theorem, firstProved).text!;
+  for (const [index, { proof }] of theorem.claims.entries()) {
+    const text = proof && exportClaim(id, theorem, index).text;
+    if (text) return text;
+  }
+  throw new Error(`no claim of ${id} is exported`);
 }
 
 const answer = (text: string) => checkWithLean(leanFile(text));
+
+it.each(Object.entries(VARIANTS))('the exported statement of %s has the parts that are changed', (id, changes) => {
+  const text = exported(id);
+  const statement = text.slice(text.indexOf('theorem «')).split(':= by')[0];
+  for (const [from] of Object.values(changes)) expect(statement).toContain(from);
+});
 
 describe.skipIf('why' in findLean())('Lean', { timeout: TIMEOUT }, () => {
   beforeAll(() => expect(compilePrelude()).toHaveProperty('folder'), TIMEOUT);
@@ -44,9 +53,7 @@ describe.skipIf('why' in findLean())('Lean', { timeout: TIMEOUT }, () => {
 
     // The change is also made in the proof, so that the file does not fail only because the two differ.
     it.each(Object.entries(changes))('rejects %s', (_, [from, to]) => {
-      const text = exported(id);
-      expect(text.slice(text.indexOf('theorem «')).split(':= by')[0]).toContain(from);
-      expect(answer(text.replaceAll(from, to)).status).toBe('refused');
+      expect(answer(exported(id).replaceAll(from, to)).status).toBe('refused');
     });
   });
 
