@@ -3,12 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { MEASUREMENTS, measurementSections, readMeasurements } from '../scripts/site/measurementsPage.js';
-import { figuresBench } from './commands/figures.js';
-import { timedProcess } from './shared/processorTime.js';
-import { table } from './shared/table.js';
-import { simulationBench } from './simulation/index.js';
-import { worstCaseTotals } from './worstCase/index.js';
+import { MEASUREMENTS, measurementSections, readMeasurements } from '../scripts/site/measurementsPage.ts';
+import { figuresBench } from './commands/figures.ts';
+import { timedProcess } from './shared/processorTime.ts';
+import { table } from './shared/table.ts';
+import { simulationBench } from './simulation/index.ts';
+import { worstCaseTotals } from './worstCase/index.ts';
 
 const MAIN = fileURLToPath(new URL('../dist/cli/main.js', import.meta.url));
 /** The commands save their counterexamples here. */

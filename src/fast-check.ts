@@ -4,10 +4,10 @@
  * @module
  */
 
-import { raiseVitestTimeout } from './integrations/vitestTimeout.js';
+import { raiseVitestTimeout } from './integrations/vitestTimeout.ts';
 
-export type { ProblemSource } from './api/problems.js';
-export { type GeneratedProblem, type ProblemsOptions, problems } from './integrations/problems.js';
-export { type PropertyOptions, property } from './integrations/property.js';
+export type { ProblemSource } from './api/problems.ts';
+export { type GeneratedProblem, type ProblemsOptions, problems } from './integrations/problems.ts';
+export { type PropertyOptions, property } from './integrations/property.ts';
 
 raiseVitestTimeout();

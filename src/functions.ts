@@ -17,22 +17,22 @@
  * @module
  */
 
-export type { Constants, ScenarioNoise, ScenarioProblem } from './model/problems/declaredFacts.js';
-export { generic } from './model/problems/functions/buildingBlock.js';
-export { diagonalQuadratic } from './model/problems/functions/diagonalQuadratic.js';
-export { l1Norm } from './model/problems/functions/l1Norm.js';
-export { linear } from './model/problems/functions/linear.js';
-export { absolute, cosine, huberLink, type Link, logistic, square } from './model/problems/functions/links.js';
-export { logSumExpObjective } from './model/problems/functions/logSumExp.js';
-export { maxOfAffineObjective } from './model/problems/functions/maxOfAffine.js';
-export { mixingMatrix } from './model/problems/functions/mixingMatrix.js';
-export { type HalfLine, piecewiseQuadratic } from './model/problems/functions/piecewiseQuadratic.js';
-export { quadraticForm } from './model/problems/functions/quadraticForm.js';
-export { ridges, separable } from './model/problems/functions/ridges.js';
-export { rotated } from './model/problems/functions/rotated.js';
-export { boxSet, simplexSet } from './model/problems/functions/sets.js';
-export { shifted } from './model/problems/functions/shifted.js';
-export { meanObjective, sumObjective } from './model/problems/functions/sum.js';
+export type { Constants, ScenarioNoise, ScenarioProblem } from './model/problems/declaredFacts.ts';
+export { generic } from './model/problems/functions/buildingBlock.ts';
+export { diagonalQuadratic } from './model/problems/functions/diagonalQuadratic.ts';
+export { l1Norm } from './model/problems/functions/l1Norm.ts';
+export { linear } from './model/problems/functions/linear.ts';
+export { absolute, cosine, huberLink, type Link, logistic, square } from './model/problems/functions/links.ts';
+export { logSumExpObjective } from './model/problems/functions/logSumExp.ts';
+export { maxOfAffineObjective } from './model/problems/functions/maxOfAffine.ts';
+export { mixingMatrix } from './model/problems/functions/mixingMatrix.ts';
+export { type HalfLine, piecewiseQuadratic } from './model/problems/functions/piecewiseQuadratic.ts';
+export { quadraticForm } from './model/problems/functions/quadraticForm.ts';
+export { ridges, separable } from './model/problems/functions/ridges.ts';
+export { rotated } from './model/problems/functions/rotated.ts';
+export { boxSet, simplexSet } from './model/problems/functions/sets.ts';
+export { shifted } from './model/problems/functions/shifted.ts';
+export { meanObjective, sumObjective } from './model/problems/functions/sum.ts';
 export {
   choice,
   type Data,
@@ -45,9 +45,9 @@ export {
   real,
   record,
   table,
-} from './model/problems/generators.js';
-export type { Losses, Objective, Operator, Proximal } from './model/problems/problem.js';
-export type { Family, Scale } from './model/problems/scenario.js';
-export { largestCurvature, safelyAbove, safelyBelow, smallestCurvature } from './numerics/gram.js';
-export type { Stream } from './numerics/random.js';
-export type { Field, Scalar, Vector } from './numerics/spaces/space.js';
+} from './model/problems/generators.ts';
+export type { Losses, Objective, Operator, Proximal } from './model/problems/problem.ts';
+export type { Family, Scale } from './model/problems/scenario.ts';
+export { largestCurvature, safelyAbove, safelyBelow, smallestCurvature } from './numerics/gram.ts';
+export type { Stream } from './numerics/random.ts';
+export type { Field, Scalar, Vector } from './numerics/spaces/space.ts';

@@ -4,10 +4,10 @@
  *
  * @module
  */
-export * from './model/library/computations/coupled.js';
-export * from './model/library/computations/flow.js';
-export * from './model/library/computations/graphs.js';
-export * from './model/library/computations/layers.js';
+export * from './model/library/computations/coupled.ts';
+export * from './model/library/computations/flow.ts';
+export * from './model/library/computations/graphs.ts';
+export * from './model/library/computations/layers.ts';
 export {
   apply,
   applyTransposed,
@@ -20,16 +20,16 @@ export {
   outer,
   plusRows,
   solve,
-} from './model/library/computations/matrices.js';
-export * from './model/library/computations/normalMean.js';
-export * from './model/library/computations/outcomes.js';
+} from './model/library/computations/matrices.ts';
+export * from './model/library/computations/normalMean.ts';
+export * from './model/library/computations/outcomes.ts';
 export {
   type Examples,
   flatten,
   networkGradient,
   runMethod,
   unflatten,
-} from './model/library/computations/training.js';
+} from './model/library/computations/training.ts';
 export {
   addScaled,
   dot,
@@ -42,12 +42,12 @@ export {
   singularValues,
   tabulate,
   transpose,
-} from './model/library/computations/vectors.js';
-export { binomial } from './numerics/binomial.js';
-export { chiSquare } from './numerics/chiSquare.js';
-export { kolmogorov } from './numerics/kolmogorov.js';
-export { mean, type RealVector, sum } from './numerics/means.js';
-export { normalCdf } from './numerics/normal.js';
-export { pow } from './numerics/pow.js';
-export { matrices } from './numerics/spaces/matrices.js';
-export { realEigenvalues } from './numerics/spectrum.js';
+} from './model/library/computations/vectors.ts';
+export { binomial } from './numerics/binomial.ts';
+export { chiSquare } from './numerics/chiSquare.ts';
+export { kolmogorov } from './numerics/kolmogorov.ts';
+export { mean, type RealVector, sum } from './numerics/means.ts';
+export { normalCdf } from './numerics/normal.ts';
+export { pow } from './numerics/pow.ts';
+export { matrices } from './numerics/spaces/matrices.ts';
+export { realEigenvalues } from './numerics/spectrum.ts';

@@ -8,5 +8,5 @@
  *
  * @module
  */
-export * from './model/library/methods/index.generated.js';
-export * from './model/library/schedules.js';
+export * from './model/library/methods/index.generated.ts';
+export * from './model/library/schedules.ts';

@@ -8,9 +8,9 @@ export {
   type ExperimentFigureOptions,
   type ExperimentPlot,
   experimentFigure,
-} from './output/plots/experiment.js';
-export type { Figure } from './output/plots/figure.js';
-export { type ResultsFigureOptions, resultsFigure } from './output/plots/results.js';
-export { type SvgSize, toSvg } from './output/plots/svg.js';
-export { type VerdictFigureOptions, verdictFigure } from './output/plots/verdict.js';
-export { type HorizonPoint, type WorstCaseFigureOptions, worstCaseFigure } from './output/plots/worstCase.js';
+} from './output/plots/experiment.ts';
+export type { Figure } from './output/plots/figure.ts';
+export { type ResultsFigureOptions, resultsFigure } from './output/plots/results.ts';
+export { type SvgSize, toSvg } from './output/plots/svg.ts';
+export { type VerdictFigureOptions, verdictFigure } from './output/plots/verdict.ts';
+export { type HorizonPoint, type WorstCaseFigureOptions, worstCaseFigure } from './output/plots/worstCase.ts';

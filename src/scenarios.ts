@@ -7,7 +7,7 @@
  *
  * @module
  */
-export { loadDataset } from '../scenarios/data/shared/tables.js';
-export * from '../scenarios/index.js';
-export { worstCaseInstanceFor } from './api/worstCaseInstance.js';
-export { rounding } from './model/library/assumptions/pairs.js';
+export { loadDataset } from '../scenarios/data/shared/tables.ts';
+export * from '../scenarios/index.ts';
+export { worstCaseInstanceFor } from './api/worstCaseInstance.ts';
+export { rounding } from './model/library/assumptions/pairs.ts';

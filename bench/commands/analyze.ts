@@ -2,9 +2,9 @@
 import { appendFileSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Stream, stream } from '../../src/numerics/random.js';
-import { table } from '../shared/table.js';
-import { timed } from '../shared/timed.js';
+import { type Stream, stream } from '../../src/numerics/random.ts';
+import { table } from '../shared/table.ts';
+import { timed } from '../shared/timed.ts';
 
 const ROWS = 100_000;
 

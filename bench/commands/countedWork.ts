@@ -3,11 +3,11 @@
  * times.
  */
 
-import { WORK_PER_SECOND, workDone } from '../../src/common/work.js';
-import { check } from '../../src/index.js';
-import { theoremFromJson } from '../../src/model/reader/json.js';
-import { table } from '../shared/table.js';
-import { UNPROVED_THEOREMS } from './unprovedTheorems.js';
+import { WORK_PER_SECOND, workDone } from '../../src/common/work.ts';
+import { check } from '../../src/index.ts';
+import { theoremFromJson } from '../../src/model/reader/json.ts';
+import { table } from '../shared/table.ts';
+import { UNPROVED_THEOREMS } from './unprovedTheorems.ts';
 
 const MAX_SPREAD = 3;
 

@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { geometricMean } from '../shared/geometricMean.js';
-import { runPython } from '../shared/runPython.js';
-import { table } from '../shared/table.js';
+import { geometricMean } from '../shared/geometricMean.ts';
+import { runPython } from '../shared/runPython.ts';
+import { table } from '../shared/table.ts';
 
 const PROGRAM = fileURLToPath(new URL('../numpy/figures.py', import.meta.url));
 const FIGURES = ['lasso', 'logistic', 'sgd'];

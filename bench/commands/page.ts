@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
-import { startChromium } from '../../test/support/browser.js';
-import { table } from '../shared/table.js';
+import { startChromium } from '../../test/support/browser.ts';
+import { table } from '../shared/table.ts';
 
 const MAIN = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
 const OPENED = 5;

@@ -1,6 +1,6 @@
 /** Times the Python package: its import, the first call, and a small PEP. PYTHON names a Python that has NumPy. */
-import { runPython } from '../shared/runPython.js';
-import { table } from '../shared/table.js';
+import { runPython } from '../shared/runPython.ts';
+import { table } from '../shared/table.ts';
 
 const SCRIPT = `
 import json, statistics, time

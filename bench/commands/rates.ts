@@ -6,10 +6,10 @@
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { listExperiments } from '../../src/api/experiments/reproduceTheorem.js';
-import { library } from '../../src/api/handbook.js';
-import type { Reproduction } from '../../src/engines/reproduce/result/reproduction.js';
-import { table } from '../shared/table.js';
+import { listExperiments } from '../../src/api/experiments/reproduceTheorem.ts';
+import { library } from '../../src/api/handbook.ts';
+import type { Reproduction } from '../../src/engines/reproduce/result/reproduction.ts';
+import { table } from '../shared/table.ts';
 
 const FOLDER = fileURLToPath(new URL('../../report/rates/', import.meta.url));
 const MAIN = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));

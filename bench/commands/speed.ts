@@ -10,15 +10,15 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { readCheckouts, theoremSource, timedCheck, timedCommand } from '../shared/checkouts.js';
-import { geometricMean } from '../shared/geometricMean.js';
-import { inProcess } from '../shared/inProcess.js';
-import type { TimedProcess } from '../shared/processorTime.js';
-import { table } from '../shared/table.js';
-import { comparableExamples } from '../worstCase/index.js';
-import type { Measured } from '../worstCase/timed.js';
-import { UNPROVED_THEOREMS } from './unprovedTheorems.js';
-import { FALSE_THEOREMS, TRUE_THEOREMS } from './userTheorems.js';
+import { readCheckouts, theoremSource, timedCheck, timedCommand } from '../shared/checkouts.ts';
+import { geometricMean } from '../shared/geometricMean.ts';
+import { inProcess } from '../shared/inProcess.ts';
+import type { TimedProcess } from '../shared/processorTime.ts';
+import { table } from '../shared/table.ts';
+import { comparableExamples } from '../worstCase/index.ts';
+import type { Measured } from '../worstCase/timed.ts';
+import { UNPROVED_THEOREMS } from './unprovedTheorems.ts';
+import { FALSE_THEOREMS, TRUE_THEOREMS } from './userTheorems.ts';
 
 /** A description, and one figure for each of the two checkouts. */
 type Row = readonly [name: string, figures: readonly number[]];

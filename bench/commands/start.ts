@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { processorTime } from '../shared/processorTime.js';
-import { table } from '../shared/table.js';
+import { processorTime } from '../shared/processorTime.ts';
+import { table } from '../shared/table.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /** Another built checkout to compare with. */

@@ -1,7 +1,7 @@
 /** Times the tuning of three methods on data against the same loops in NumPy, as whole processes. */
 import { fileURLToPath } from 'node:url';
-import { runPython } from '../shared/runPython.js';
-import { table } from '../shared/table.js';
+import { runPython } from '../shared/runPython.ts';
+import { table } from '../shared/table.ts';
 
 const PROGRAM = fileURLToPath(new URL('../numpy/tuning.py', import.meta.url));
 

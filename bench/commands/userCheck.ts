@@ -1,7 +1,7 @@
 /** Times `boundlab check FILE` on theorems as users write them: `npm run bench -- user-theorems [CHECKOUT...]`. */
-import { readCheckouts, theoremSource, timedCheck } from '../shared/checkouts.js';
-import { table } from '../shared/table.js';
-import { FALSE_THEOREMS, TRUE_THEOREMS } from './userTheorems.js';
+import { readCheckouts, theoremSource, timedCheck } from '../shared/checkouts.ts';
+import { table } from '../shared/table.ts';
+import { FALSE_THEOREMS, TRUE_THEOREMS } from './userTheorems.ts';
 
 export function userCheckBench(args: readonly string[]): string {
   const { checkouts } = readCheckouts(args);

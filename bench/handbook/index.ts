@@ -1,8 +1,8 @@
 /** Measures the processor time of checking the handbook. */
 
-import { inProcess } from '../shared/inProcess.js';
-import { table } from '../shared/table.js';
-import type { Job, Measured } from './timed.js';
+import { inProcess } from '../shared/inProcess.ts';
+import { table } from '../shared/table.ts';
+import type { Job, Measured } from './timed.ts';
 
 /** The handbook is timed at its real size and at six times that size. */
 const COPIES = [1, 6];

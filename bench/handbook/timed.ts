@@ -1,8 +1,8 @@
 /** The timed program of bench/handbook/index.ts, which checks all theorems in a process of its own. */
 
-import { setV8Flags } from '../../src/api/node/jitFlags.js';
-import { check } from '../../src/engines/check/check.js';
-import { library } from '../../test/support/library.js';
+import { setV8Flags } from '../../src/api/node/jitFlags.ts';
+import { check } from '../../src/engines/check/check.ts';
+import { library } from '../../test/support/library.ts';
 
 export interface Job {
   /** The number of copies of each theorem. Each copy has its own id, and so its own random instances. */

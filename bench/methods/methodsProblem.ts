@@ -1,14 +1,14 @@
 /** The problem on which bench/methods/timed.ts times the methods. */
 
-import type { MethodContext, Step } from '../../src/model/definitions/methodContext.js';
-import { diagonalQuadratic } from '../../src/model/problems/functions/diagonalQuadratic.js';
-import { square } from '../../src/model/problems/functions/links.js';
-import { ridges } from '../../src/model/problems/functions/ridges.js';
-import { interpretFloat } from '../../src/model/simulation/setup/interpret.js';
-import { sharedArena } from '../../src/numerics/arena.js';
-import { seededStreams } from '../../src/numerics/random.js';
-import { floatsOf } from '../../src/numerics/spaces/float64.js';
-import { system } from '../simulation/leastSquares.js';
+import type { MethodContext, Step } from '../../src/model/definitions/methodContext.ts';
+import { diagonalQuadratic } from '../../src/model/problems/functions/diagonalQuadratic.ts';
+import { square } from '../../src/model/problems/functions/links.ts';
+import { ridges } from '../../src/model/problems/functions/ridges.ts';
+import { interpretFloat } from '../../src/model/simulation/setup/interpret.ts';
+import { sharedArena } from '../../src/numerics/arena.ts';
+import { seededStreams } from '../../src/numerics/random.ts';
+import { floatsOf } from '../../src/numerics/spaces/float64.ts';
+import { system } from '../simulation/leastSquares.ts';
 
 export type Init = (context: MethodContext) => Step;
 

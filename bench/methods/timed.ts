@@ -1,9 +1,9 @@
 /** The timed program of bench/methods/index.ts. It prints JSON. */
 
-import type { MethodContext, Step } from '../../src/model/definitions/methodContext.js';
-import { method } from '../../src/model/simulation/define/defineMethod.js';
-import type { Scalar } from '../../src/numerics/spaces/space.js';
-import { type Init, type Run, runOf } from './methodsProblem.js';
+import type { MethodContext, Step } from '../../src/model/definitions/methodContext.ts';
+import { method } from '../../src/model/simulation/define/defineMethod.ts';
+import type { Scalar } from '../../src/numerics/spaces/space.ts';
+import { type Init, type Run, runOf } from './methodsProblem.ts';
 
 /**
  * Nanoseconds per step in a long run, and microseconds for `init` and ten steps. Each is given for the update rule and

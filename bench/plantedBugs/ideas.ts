@@ -1,6 +1,6 @@
 /** For each method, an edit that removes its idea or reverses it. Its own row of the survey should then fail. */
 
-import type { Bug } from './bugs.js';
+import type { Bug } from './bugs.ts';
 
 export const WITHOUT_IDEA: readonly Bug[] = [
   {

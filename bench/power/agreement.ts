@@ -3,14 +3,14 @@
  * `npm run bench -- agreement [development | independent] [false | true] [NAME...]`.
  */
 
-import { property } from '../../src/fast-check.js';
-import { check, type Solver, type Theorem, theorem } from '../../src/index.js';
-import { runDetails } from '../../test/support/runDetails.js';
-import { table } from '../shared/table.js';
-import { INDEPENDENT_CLAIMS } from './agreementIndependentSet.js';
-import type { AgreementCase } from './agreementMethods.js';
-import { DEVELOPMENT_CLAIMS } from './agreementSet.js';
-import { selection } from './selection.js';
+import { property } from '../../src/fast-check.ts';
+import { check, type Solver, type Theorem, theorem } from '../../src/index.ts';
+import { runDetails } from '../../test/support/runDetails.ts';
+import { table } from '../shared/table.ts';
+import { INDEPENDENT_CLAIMS } from './agreementIndependentSet.ts';
+import type { AgreementCase } from './agreementMethods.ts';
+import { DEVELOPMENT_CLAIMS } from './agreementSet.ts';
+import { selection } from './selection.ts';
 
 const stated = ({ assumes, parameters, claim }: AgreementCase, method: string | Solver): Theorem =>
   theorem({ assumes, parameters, claim, method } as never);

@@ -20,7 +20,7 @@ import {
   SMOOTH,
   STRONG,
   SUBGRADIENT,
-} from './agreementMethods.js';
+} from './agreementMethods.ts';
 
 const stepIn = (range: string) => ({ ...descent('eta', ({ eta }) => eta), parameters: { eta: range } });
 const growing = ({ assumes }: typeof CONVEX) => ({ assumes: [...assumes, 'unbiased', 'strong-growth(rho)'] });

@@ -1,6 +1,6 @@
 /** The classes and methods of both sets of `npm run bench -- agreement`. Each method is a rule and a solver. */
 
-import type { Solver } from '../../src/index.js';
+import type { Solver } from '../../src/index.ts';
 
 type Symbols = Readonly<Record<string, number>>;
 type Coefficient = (symbols: Symbols, k: number) => number;

@@ -21,7 +21,7 @@ import {
   SMOOTH,
   STRONG,
   SUBGRADIENT,
-} from './agreementMethods.js';
+} from './agreementMethods.ts';
 
 const FALSE_CLAIMS: AgreementSet['false'] = {
   'gd-offset': { ...CONVEX, ...GD, claim: 'gap <= L*D^2/(4*k + 3) when k >= 1' },

@@ -3,11 +3,11 @@
  * are vacuous: `npm run bench -- as-own [COUNT]`. Their written proofs are removed.
  */
 
-import { library } from '../../src/api/handbook.js';
-import { check } from '../../src/engines/check/check.js';
-import type { Claim } from '../../src/model/definitions/claim.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import { hash } from '../../src/numerics/random.js';
+import { library } from '../../src/api/handbook.ts';
+import { check } from '../../src/engines/check/check.ts';
+import type { Claim } from '../../src/model/definitions/claim.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import { hash } from '../../src/numerics/random.ts';
 
 const count = Number(process.argv[2] ?? 150);
 

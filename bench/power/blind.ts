@@ -11,8 +11,8 @@ import {
   saga,
   signSgd,
   stochasticHeavyBall,
-} from '../../src/methods.js';
-import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.js';
+} from '../../src/methods.ts';
+import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.ts';
 
 export const BLIND_SET: Readonly<Record<string, TheoremSpec<Rules>>> = {
   // The step size limit lacks 1 - beta. Witness: f = x^2/2, x0 = 1, g = 0 or 2x with equal probability (rho = 2),

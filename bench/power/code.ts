@@ -3,10 +3,10 @@
  * `npm run bench -- code [linear | almost-linear] [NAME...]`. BOUNDLAB_PYTHON names a Python with PyTorch and Optax.
  */
 
-import { program } from '../../src/external.js';
-import { check, theorem, worstCase } from '../../src/index.js';
-import { table } from '../shared/table.js';
-import { ALMOST_LINEAR, ALMOST_LINEAR_CLAIM, LINEAR, type MethodInCode } from './codeSet.js';
+import { program } from '../../src/external.ts';
+import { check, theorem, worstCase } from '../../src/index.ts';
+import { table } from '../shared/table.ts';
+import { ALMOST_LINEAR, ALMOST_LINEAR_CLAIM, LINEAR, type MethodInCode } from './codeSet.ts';
 
 /** The claims end here, so that the worst cases of the formula give their true constants. */
 const LAST_STEP = 8;

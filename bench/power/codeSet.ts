@@ -1,6 +1,6 @@
 /** Optimizers in code for `code.ts`. The set is model-labelled, and was written before any of it was run. */
 
-import type { Solver } from '../../src/index.js';
+import type { Solver } from '../../src/index.ts';
 
 /** A method as a formula and as code, with a claim `measure <= c*shape` whose constant is left open. */
 export interface MethodInCode {

@@ -1,10 +1,10 @@
 /** The false theorems on which the search may be tuned. */
 
-import { grawa, lbfgs, matcha } from '../../src/methods.js';
-import type { MethodContext } from '../../src/model/definitions/methodContext.js';
-import type { Oracle } from '../../src/model/problems/oracle.js';
-import { method } from '../../src/model/simulation/define/defineMethod.js';
-import { editRule, editText, type FalseTheorem, replaceMethod } from './falseTheorem.js';
+import { grawa, lbfgs, matcha } from '../../src/methods.ts';
+import type { MethodContext } from '../../src/model/definitions/methodContext.ts';
+import type { Oracle } from '../../src/model/problems/oracle.ts';
+import { method } from '../../src/model/simulation/define/defineMethod.ts';
+import { editRule, editText, type FalseTheorem, replaceMethod } from './falseTheorem.ts';
 
 function withOracle(context: MethodContext, changes: Partial<Oracle>): MethodContext {
   return { ...context, oracle: Object.create(context.oracle, Object.getOwnPropertyDescriptors(changes)) };

@@ -3,8 +3,8 @@
  * independent test of it. The comment on a theorem gives a counterexample.
  */
 
-import { cubicNewton, delayedGradientDescent, easgd } from '../../src/methods.js';
-import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.js';
+import { cubicNewton, delayedGradientDescent, easgd } from '../../src/methods.ts';
+import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.ts';
 
 export const ESCAPED_SET: Readonly<Record<string, TheoremSpec<Rules>>> = {
   // Clipping at G + sigma cuts off a rare spike of size 4 sigma, which leaves a bias that does not depend on eta.

@@ -2,9 +2,9 @@
  * Measures the power of the search: `npm run bench -- false-claims [CHECKOUT...] [SEED...] [NAME...]`. It fails if a
  * claim is lost: no seed refutes it, although another checkout does or it is not listed in `NOT_REFUTED`.
  */
-import { readCheckouts, theoremSource, timedCheck } from '../shared/checkouts.js';
-import { table } from '../shared/table.js';
-import { HARD_FALSE_CLAIMS, NOT_REFUTED } from './hardFalseClaims.js';
+import { readCheckouts, theoremSource, timedCheck } from '../shared/checkouts.ts';
+import { table } from '../shared/table.ts';
+import { HARD_FALSE_CLAIMS, NOT_REFUTED } from './hardFalseClaims.ts';
 
 export function falseClaimsBench(args: readonly string[]): string {
   const { checkouts, words } = readCheckouts(args);

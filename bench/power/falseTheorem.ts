@@ -1,12 +1,12 @@
 /** Derives a false theorem from a theorem of the handbook, by one change to its method or to a hypothesis. */
 
-import { hypothesesAndClaims } from '../../src/api/theoremAt.js';
-import type { Method, MethodText } from '../../src/model/definitions/method.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.js';
-import { specOf, theorem } from '../../src/model/reader/theorem.js';
-import { method } from '../../src/model/simulation/define/defineMethod.js';
-import { theorems } from '../../theorems/index.js';
+import { hypothesesAndClaims } from '../../src/api/theoremAt.ts';
+import type { Method, MethodText } from '../../src/model/definitions/method.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.ts';
+import { specOf, theorem } from '../../src/model/reader/theorem.ts';
+import { method } from '../../src/model/simulation/define/defineMethod.ts';
+import { theorems } from '../../theorems/index.ts';
 
 /** Returns the fields to replace, and throws if the change does not apply to the definition. */
 export type Edit = (original: TheoremSpec<Rules>) => TheoremSpec<Rules>;

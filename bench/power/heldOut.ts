@@ -1,7 +1,7 @@
 /** False theorems that were chosen without running a check. They measure power only if no search is tuned on them. */
 
-import { projectedSgd } from '../../src/methods.js';
-import { editRule, editText, type FalseTheorem, replaceMethod } from './falseTheorem.js';
+import { projectedSgd } from '../../src/methods.ts';
+import { editRule, editText, type FalseTheorem, replaceMethod } from './falseTheorem.ts';
 
 export const HELD_OUT_SET: readonly FalseTheorem[] = [
   {

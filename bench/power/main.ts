@@ -3,9 +3,9 @@
  * `npm run bench -- power [NAME...] [SEED...]`. A name is part of an id, or the name of a set.
  */
 
-import { SEARCHES } from '../../src/engines/testing/verdict/verdict.js';
-import { table } from '../shared/table.js';
-import { type PowerCase, SETS } from './sets.js';
+import { SEARCHES } from '../../src/engines/testing/verdict/verdict.ts';
+import { table } from '../shared/table.ts';
+import { type PowerCase, SETS } from './sets.ts';
 
 const DEFAULT_SEEDS = [1, 2, 3, 4, 5];
 /** A theorem counts as refuted if this fraction of the seeds refutes it. */

@@ -1,14 +1,14 @@
 /** The sets of false theorems, each with the check that is to refute it, and the set of true theorems. */
 
-import { testClaims } from '../../src/api/survey/theorems.js';
-import type { ClaimVerdict } from '../../src/engines/testing/verdict/verdict.js';
-import { check, theorem } from '../../src/index.js';
-import { BLIND_SET } from './blind.js';
-import { DEVELOPMENT_SET } from './development.js';
-import { ESCAPED_SET } from './escaped.js';
-import { buildFalseTheorem, type FalseTheorem } from './falseTheorem.js';
-import { HELD_OUT_SET } from './heldOut.js';
-import { TRUE_SET } from './trueTheorems.js';
+import { testClaims } from '../../src/api/survey/theorems.ts';
+import type { ClaimVerdict } from '../../src/engines/testing/verdict/verdict.ts';
+import { check, theorem } from '../../src/index.ts';
+import { BLIND_SET } from './blind.ts';
+import { DEVELOPMENT_SET } from './development.ts';
+import { ESCAPED_SET } from './escaped.ts';
+import { buildFalseTheorem, type FalseTheorem } from './falseTheorem.ts';
+import { HELD_OUT_SET } from './heldOut.ts';
+import { TRUE_SET } from './trueTheorems.ts';
 
 export interface PowerCase {
   readonly id: string;

@@ -3,7 +3,7 @@
  * or approached, on f = L |x|^2/2, unless its comment names another problem.
  */
 
-import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.js';
+import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.ts';
 
 const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)'] as const;
 const STRONG_GROWTH = ['pl(mu)', 'smooth(L)', 'unbiased', 'strong-growth(rho)'] as const;

@@ -4,7 +4,7 @@
  * the proof of the repair. In the comments, e = x - x* and g = ∇f(x).
  */
 
-import { hoelder, type Pair, SGD, STEP } from './weakClassPair.js';
+import { hoelder, type Pair, SGD, STEP } from './weakClassPair.ts';
 
 const PROX = 'x+ = prox(eta*f, x)';
 const POLYAK = 'x+ = x - (f(x) - f*)/G^2*∇f(x)';

@@ -3,8 +3,8 @@
  * model-labelled, and were seen while the search was developed. Twenty of them are in weakClassWitnessedSet.ts.
  */
 
-import { hoelder, type Pair, SGD, STEP } from './weakClassPair.js';
-import { WITNESSED_PAIRS } from './weakClassWitnessedSet.js';
+import { hoelder, type Pair, SGD, STEP } from './weakClassPair.ts';
+import { WITNESSED_PAIRS } from './weakClassWitnessedSet.ts';
 
 const MONOTONE = '<∇f(x+) - ∇f(x), x+ - x>';
 

@@ -4,7 +4,7 @@
  * the repair. In the comments, e = x - x* and g = ∇f(x).
  */
 
-import { hoelder, type Pair, SGD, STEP } from './weakClassPair.js';
+import { hoelder, type Pair, SGD, STEP } from './weakClassPair.ts';
 
 export const WITNESSED_PAIRS: readonly Pair[] = [
   // f = -rho*x^2/2. The repair is weak convexity at x+, where (x - x+)/eta is a subgradient.

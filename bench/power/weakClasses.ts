@@ -3,12 +3,12 @@
  * `npm run bench -- weak-classes [development | independent] [wrong | right] [NAME...]`.
  */
 
-import { check, theorem } from '../../src/index.js';
-import { table } from '../shared/table.js';
-import { selection } from './selection.js';
-import { INDEPENDENT_PAIRS } from './weakClassIndependentSet.js';
-import { statementOf } from './weakClassPair.js';
-import { DEVELOPMENT_PAIRS } from './weakClassSet.js';
+import { check, theorem } from '../../src/index.ts';
+import { table } from '../shared/table.ts';
+import { selection } from './selection.ts';
+import { INDEPENDENT_PAIRS } from './weakClassIndependentSet.ts';
+import { statementOf } from './weakClassPair.ts';
+import { DEVELOPMENT_PAIRS } from './weakClassSet.ts';
 
 function resultOf(statement: object): string {
   const { verdict, claims } = check(theorem(statement as never));

@@ -1,8 +1,8 @@
 /** Counts how many of the formulas that `ask` finds it also proves: `npm run bench -- asked-proofs [NAME...]`. */
 
-import { ask } from '../../src/api/ask.js';
-import { theorem } from '../../src/model/reader/theorem.js';
-import { QUESTIONS_TO_PROVE } from '../../test/engines/inference/questionSets.js';
+import { ask } from '../../src/api/ask.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
+import { QUESTIONS_TO_PROVE } from '../../test/engines/inference/questionSets.ts';
 
 const names = process.argv.slice(2);
 for (const [name, spec] of Object.entries(QUESTIONS_TO_PROVE)) {

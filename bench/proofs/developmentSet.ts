@@ -1,6 +1,6 @@
 /** Twelve theorems as papers state them, with loose constants. The search was developed on them. */
 
-import { NOISE, NONCONVEX, type OrdinaryTheorem, PL } from './ordinaryTheorem.js';
+import { NOISE, NONCONVEX, type OrdinaryTheorem, PL } from './ordinaryTheorem.ts';
 
 export const DEVELOPMENT_SET: Readonly<Record<string, OrdinaryTheorem>> = {
   'sam-pl': {

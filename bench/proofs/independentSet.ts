@@ -3,7 +3,7 @@
  * run. The search was not changed to fit them.
  */
 
-import { NOISE, NONCONVEX, type OrdinaryTheorem, PL } from './ordinaryTheorem.js';
+import { NOISE, NONCONVEX, type OrdinaryTheorem, PL } from './ordinaryTheorem.ts';
 
 const SGD = 'x+ = x - eta*g(x)';
 const MEAN = 'E[mean_{j<k} |∇f(x_j)|^2]';

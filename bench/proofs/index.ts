@@ -1,7 +1,7 @@
 /** Times the check of the handbook's proofs, and the search for some of them. */
-import { inProcess } from '../shared/inProcess.js';
-import { table } from '../shared/table.js';
-import type { Measured } from './timed.js';
+import { inProcess } from '../shared/inProcess.ts';
+import { table } from '../shared/table.ts';
+import type { Measured } from './timed.ts';
 
 /** The claims whose proofs are searched for, with their time budgets in seconds. */
 const SEARCHES = { 'gd/convex-last-iterate-exact 0': 20, 'momentum/nesterov-convex-simplified 1': 60 };

@@ -3,10 +3,10 @@
  * `npm run bench -- ordinary-proofs [development | independent | NAME...] [true | false] [CHECKOUT...]`.
  */
 
-import { readCheckouts, timedCommand } from '../shared/checkouts.js';
-import { DEVELOPMENT_SET } from './developmentSet.js';
-import { INDEPENDENT_SET } from './independentSet.js';
-import { type Statement, variantOf } from './ordinaryTheorem.js';
+import { readCheckouts, timedCommand } from '../shared/checkouts.ts';
+import { DEVELOPMENT_SET } from './developmentSet.ts';
+import { INDEPENDENT_SET } from './independentSet.ts';
+import { type Statement, variantOf } from './ordinaryTheorem.ts';
 
 const { checkouts, words } = readCheckouts(process.argv.slice(2));
 const truths = ['true', 'false'].filter((truth) => words.includes(truth));

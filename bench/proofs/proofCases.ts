@@ -1,6 +1,6 @@
 /** True theorems that the proof search was not fitted to, as a user would write them, and false variants of them. */
 
-import type { TheoremSpec } from '../../src/model/reader/fields/theoremSpec.js';
+import type { TheoremSpec } from '../../src/model/reader/fields/theoremSpec.ts';
 
 type Spec = TheoremSpec<Record<string, string>>;
 

@@ -4,17 +4,17 @@
  * `check`. If either succeeds, the searches for a counterexample judge the changed theorem.
  */
 
-import { library } from '../../src/api/handbook.js';
-import { BoundlabError } from '../../src/common/errors.js';
-import { check } from '../../src/engines/check/check.js';
-import { proofStage } from '../../src/engines/check/proofStage.js';
-import { checkClaim, proveClaim } from '../../src/engines/proofs/prove.js';
-import type { Proof } from '../../src/model/definitions/proof.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import { theoremFromJson } from '../../src/model/reader/json.js';
-import { DEVELOPMENT_SET } from './developmentSet.js';
-import { INDEPENDENT_SET } from './independentSet.js';
-import { type Statement, statementOf } from './ordinaryTheorem.js';
+import { library } from '../../src/api/handbook.ts';
+import { BoundlabError } from '../../src/common/errors.ts';
+import { check } from '../../src/engines/check/check.ts';
+import { proofStage } from '../../src/engines/check/proofStage.ts';
+import { checkClaim, proveClaim } from '../../src/engines/proofs/prove.ts';
+import type { Proof } from '../../src/model/definitions/proof.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import { theoremFromJson } from '../../src/model/reader/json.ts';
+import { DEVELOPMENT_SET } from './developmentSet.ts';
+import { INDEPENDENT_SET } from './independentSet.ts';
+import { type Statement, statementOf } from './ordinaryTheorem.ts';
 
 const [seed = 1, changes = 4] = process.argv.slice(2).map(Number);
 

@@ -3,9 +3,9 @@
  * `npm run bench -- missing-proofs`.
  */
 
-import { library } from '../../src/api/handbook.js';
-import { WORK_PER_SECOND } from '../../src/common/work.js';
-import { proveClaim } from '../../src/engines/proofs/prove.js';
+import { library } from '../../src/api/handbook.ts';
+import { WORK_PER_SECOND } from '../../src/common/work.ts';
+import { proveClaim } from '../../src/engines/proofs/prove.ts';
 
 /** This budget suffices to pose the first template, and so to meet everything that the checker does not model. */
 const OPTIONS = { work: 0.09 * WORK_PER_SECOND, partial: false, simplify: false };

@@ -3,10 +3,10 @@
  * `npm run bench -- proof-search [NAME...]`.
  */
 
-import { WORK_PER_SECOND } from '../../src/common/work.js';
-import { proveClaim } from '../../src/engines/proofs/prove.js';
-import { theorem } from '../../src/model/reader/theorem.js';
-import { FALSE_VARIANTS, TRUE_THEOREMS } from './proofCases.js';
+import { WORK_PER_SECOND } from '../../src/common/work.ts';
+import { proveClaim } from '../../src/engines/proofs/prove.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
+import { FALSE_VARIANTS, TRUE_THEOREMS } from './proofCases.ts';
 
 const names = process.argv.slice(2);
 const times: number[] = [];

@@ -2,8 +2,8 @@
  * The timed program of bench/proofs/index.ts. `check` lists the proved claims, `check "ID CLAIM"` times one check in a
  * cold and in a warm process, and `search "ID CLAIM"` searches for the proof without using the stored one.
  */
-import { checkClaim, proveClaim } from '../../src/engines/proofs/prove.js';
-import { theorems } from '../../theorems/index.js';
+import { checkClaim, proveClaim } from '../../src/engines/proofs/prove.ts';
+import { theorems } from '../../theorems/index.ts';
 
 /** Processor and wall time in seconds. */
 export interface Measured {

@@ -4,9 +4,9 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { inProcess } from '../shared/inProcess.js';
-import { table } from '../shared/table.js';
-import type { AskedSeries, AskedTheorem } from './timed.js';
+import { inProcess } from '../shared/inProcess.ts';
+import { table } from '../shared/table.ts';
+import type { AskedSeries, AskedTheorem } from './timed.ts';
 
 const {
   /** Comma-separated substrings that select theorem ids. */

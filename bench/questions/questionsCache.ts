@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { ResultCache } from '../../src/engines/inference/cache.js';
+import type { ResultCache } from '../../src/engines/inference/cache.ts';
 
 /** Processor seconds of this program so far. */
 export const clock = (): number => process.cpuUsage().user / 1e6;

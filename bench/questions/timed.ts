@@ -3,22 +3,22 @@
  * prints all as JSON.
  */
 import { appendFileSync } from 'node:fs';
-import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
-import type { Answer } from '../../src/engines/inference/answer.js';
-import { answering } from '../../src/engines/inference/answering.js';
-import { cached } from '../../src/engines/inference/cache.js';
-import { certified, proved } from '../../src/engines/inference/confirm.js';
-import { openQuestions } from '../../src/engines/inference/open.js';
-import { comparePublished } from '../../src/engines/inference/published.js';
-import { type Question, questionOf } from '../../src/engines/inference/query.js';
-import { theoremFromJson } from '../../src/model/reader/json.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { OWN_QUESTIONS, randomQuestion, SCHEDULE, TO_PROVE } from '../../test/engines/inference/questionSets.js';
-import { statedExample } from '../../test/engines/pep/examples/example.js';
-import { FAMILIES } from '../../test/engines/pep/examples/index.js';
-import { library } from '../../test/support/library.js';
-import { ratioAtNewPoint } from '../../test/support/ratioAtNewPoint.js';
-import { clock, linesOf, TimedWork } from './questionsCache.js';
+import { BoundlabError, UnsupportedError } from '../../src/common/errors.ts';
+import type { Answer } from '../../src/engines/inference/answer.ts';
+import { answering } from '../../src/engines/inference/answering.ts';
+import { cached } from '../../src/engines/inference/cache.ts';
+import { certified, proved } from '../../src/engines/inference/confirm.ts';
+import { openQuestions } from '../../src/engines/inference/open.ts';
+import { comparePublished } from '../../src/engines/inference/published.ts';
+import { type Question, questionOf } from '../../src/engines/inference/query.ts';
+import { theoremFromJson } from '../../src/model/reader/json.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { OWN_QUESTIONS, randomQuestion, SCHEDULE, TO_PROVE } from '../../test/engines/inference/questionSets.ts';
+import { statedExample } from '../../test/engines/pep/examples/example.ts';
+import { FAMILIES } from '../../test/engines/pep/examples/index.ts';
+import { library } from '../../test/support/library.ts';
+import { ratioAtNewPoint } from '../../test/support/ratioAtNewPoint.ts';
+import { clock, linesOf, TimedWork } from './questionsCache.ts';
 
 /** The result of a question. */
 export interface AskedTheorem extends Partial<Omit<Answer, 'status'>> {

@@ -1,7 +1,7 @@
 /** The grid of ordinary combinations of assumptions, and its cells that the scenarios do not cover. */
-import { requirement } from '../../src/model/problems/assumption.js';
-import type { Scenario } from '../../src/model/problems/scenario.js';
-import { candidates, factNames, type Library } from '../../src/model/simulation/setup/registry.js';
+import { requirement } from '../../src/model/problems/assumption.ts';
+import type { Scenario } from '../../src/model/problems/scenario.ts';
+import { candidates, factNames, type Library } from '../../src/model/simulation/setup/registry.ts';
 
 /** For each shape: its assumptions, and a stronger property that a typical member lacks. */
 const SHAPES = {

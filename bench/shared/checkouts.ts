@@ -3,7 +3,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { type TimedProcess, timedProcess } from './processorTime.js';
+import { type TimedProcess, timedProcess } from './processorTime.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const MAX_SECONDS = 600;

@@ -4,21 +4,21 @@
  */
 
 import { parentPort, workerData } from 'node:worker_threads';
-import { huber } from '../../scenarios/convex/huber.js';
-import { gaussian } from '../../scenarios/noise/gaussian.js';
-import { quadratic } from '../../scenarios/strongly-convex/quadratic.js';
-import type { Method } from '../../src/model/definitions/method.js';
-import type { DeclaredCase } from '../../src/model/definitions/theorem.js';
-import { assumptions } from '../../src/model/library/assumptions.js';
-import { gap } from '../../src/model/library/measures/gaps.js';
-import { gradientDescent, stochasticGradientDescent } from '../../src/model/library/methods/gradientSteps.js';
-import { at } from '../../src/model/problems/scenario.js';
-import { theorem } from '../../src/model/reader/theorem.js';
-import { prepare } from '../../src/model/simulation/run/prepareRuns.js';
-import { composeInstance } from '../../src/model/simulation/setup/testCase.js';
-import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../src/numerics/random.js';
-import { simulation } from './leastSquares.js';
+import { huber } from '../../scenarios/convex/huber.ts';
+import { gaussian } from '../../scenarios/noise/gaussian.ts';
+import { quadratic } from '../../scenarios/strongly-convex/quadratic.ts';
+import type { Method } from '../../src/model/definitions/method.ts';
+import type { DeclaredCase } from '../../src/model/definitions/theorem.ts';
+import { assumptions } from '../../src/model/library/assumptions.ts';
+import { gap } from '../../src/model/library/measures/gaps.ts';
+import { gradientDescent, stochasticGradientDescent } from '../../src/model/library/methods/gradientSteps.ts';
+import { at } from '../../src/model/problems/scenario.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
+import { prepare } from '../../src/model/simulation/run/prepareRuns.ts';
+import { composeInstance } from '../../src/model/simulation/setup/testCase.ts';
+import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../src/numerics/random.ts';
+import { simulation } from './leastSquares.ts';
 
 /** The size of a measurement. */
 export interface Job {

@@ -1,16 +1,16 @@
 /** The workload of the simulation benchmark: SGD on least squares. bench/c and bench/numpy implement the same. */
 
-import { assumptions } from '../../src/model/library/assumptions.js';
-import { stochasticGradientDescent } from '../../src/model/library/methods/gradientSteps.js';
-import { square } from '../../src/model/problems/functions/links.js';
-import { ridges } from '../../src/model/problems/functions/ridges.js';
-import { integer, record } from '../../src/model/problems/generators.js';
-import { noise, scenario } from '../../src/model/problems/scenario.js';
-import { theorem } from '../../src/model/reader/theorem.js';
-import { prepare } from '../../src/model/simulation/run/prepareRuns.js';
-import type { TestCase } from '../../src/model/simulation/setup/testCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { type Stream, seededStreams, stream } from '../../src/numerics/random.js';
+import { assumptions } from '../../src/model/library/assumptions.ts';
+import { stochasticGradientDescent } from '../../src/model/library/methods/gradientSteps.ts';
+import { square } from '../../src/model/problems/functions/links.ts';
+import { ridges } from '../../src/model/problems/functions/ridges.ts';
+import { integer, record } from '../../src/model/problems/generators.ts';
+import { noise, scenario } from '../../src/model/problems/scenario.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
+import { prepare } from '../../src/model/simulation/run/prepareRuns.ts';
+import type { TestCase } from '../../src/model/simulation/setup/testCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { type Stream, seededStreams, stream } from '../../src/numerics/random.ts';
 
 export const EQUATIONS = 500;
 export const STEP_SIZE = 0.5;

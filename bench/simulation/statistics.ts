@@ -1,13 +1,13 @@
 /** Measures the power and the level of the sequential test for expectations. */
 
 import { pathToFileURL } from 'node:url';
-import { BettingTest } from '../../src/engines/testing/statistics/betting.js';
-import { SampledMean } from '../../src/engines/testing/statistics/sampledMean.js';
-import { type TestOutcome, testCells } from '../../src/engines/testing/statistics/sequentialTest.js';
-import { ALPHA_CHECK, looks } from '../../src/model/simulation/samplingSchedule.js';
-import { stream } from '../../src/numerics/random.js';
-import { type Law, laws } from '../../test/engines/testing/statistics/laws.js';
-import { table } from '../shared/table.js';
+import { BettingTest } from '../../src/engines/testing/statistics/betting.ts';
+import { SampledMean } from '../../src/engines/testing/statistics/sampledMean.ts';
+import { type TestOutcome, testCells } from '../../src/engines/testing/statistics/sequentialTest.ts';
+import { ALPHA_CHECK, looks } from '../../src/model/simulation/samplingSchedule.ts';
+import { stream } from '../../src/numerics/random.ts';
+import { type Law, laws } from '../../test/engines/testing/statistics/laws.ts';
+import { table } from '../shared/table.ts';
 
 const RATIOS = [1.05, 1.2, 2, 10];
 const CAP = 65536;

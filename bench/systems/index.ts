@@ -1,8 +1,8 @@
 /** Compares systems of indexed equations with update rules of the same methods. */
 
-import { inProcess } from '../shared/inProcess.js';
-import { table } from '../shared/table.js';
-import type { Measured } from './timed.js';
+import { inProcess } from '../shared/inProcess.ts';
+import { table } from '../shared/table.ts';
+import type { Measured } from './timed.ts';
 
 export const systemsBench = (): Promise<string> =>
   inProcess<Measured[]>('systems/timed.ts', (run) =>

@@ -2,14 +2,14 @@
 
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { library } from '../../src/api/handbook.js';
-import { chooseProblems } from '../../src/engines/reproduce/plan/problems.js';
-import type { MethodText } from '../../src/model/definitions/method.js';
-import { svrg } from '../../src/model/library/methods/varianceReduction.js';
-import { specOf, theorem } from '../../src/model/reader/theorem.js';
-import { prepare } from '../../src/model/simulation/run/prepareRuns.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../src/numerics/random.js';
+import { library } from '../../src/api/handbook.ts';
+import { chooseProblems } from '../../src/engines/reproduce/plan/problems.ts';
+import type { MethodText } from '../../src/model/definitions/method.ts';
+import { svrg } from '../../src/model/library/methods/varianceReduction.ts';
+import { specOf, theorem } from '../../src/model/reader/theorem.ts';
+import { prepare } from '../../src/model/simulation/run/prepareRuns.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../src/numerics/random.ts';
 
 export interface Measured {
   readonly name: string;

@@ -4,11 +4,11 @@
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { FAMILIES } from '../../test/engines/pep/examples/index.js';
-import { geometricMean } from '../shared/geometricMean.js';
-import { inProcess } from '../shared/inProcess.js';
-import { table } from '../shared/table.js';
-import type { Job, Measured } from './timed.js';
+import { FAMILIES } from '../../test/engines/pep/examples/index.ts';
+import { geometricMean } from '../shared/geometricMean.ts';
+import { inProcess } from '../shared/inProcess.ts';
+import { table } from '../shared/table.ts';
+import type { Job, Measured } from './timed.ts';
 
 /** A large example, which runs in its own process. */
 const LONG: Job = { name: 'unconstrained_convex_minimization/gradient_descent', steps: 100 };

@@ -2,10 +2,10 @@
  * The timed program of bench/worstCase/index.ts. It solves the examples that the command line names, and prints their
  * times.
  */
-import { setV8Flags } from '../../src/api/node/jitFlags.js';
-import { answer } from '../../src/engines/pep/worstCase.js';
-import { isCertified, statedExample } from '../../test/engines/pep/examples/example.js';
-import { FAMILIES } from '../../test/engines/pep/examples/index.js';
+import { setV8Flags } from '../../src/api/node/jitFlags.ts';
+import { answer } from '../../src/engines/pep/worstCase.ts';
+import { isCertified, statedExample } from '../../test/engines/pep/examples/example.ts';
+import { FAMILIES } from '../../test/engines/pep/examples/index.ts';
 
 /** An example as FAMILY/NAME, with its horizon if that differs from the published one. */
 export interface Job {

@@ -1,7 +1,7 @@
 /** Configures the documentation site that `npm run docs` builds. */
 import { defineConfig } from 'vitepress';
-import { literalAsterisks, math, repositoryLinks } from './markdown.js';
-import { sidebar } from './sidebar.js';
+import { literalAsterisks, math, repositoryLinks } from './markdown.ts';
+import { sidebar } from './sidebar.ts';
 
 export default defineConfig({
   title: 'boundlab',

@@ -3,7 +3,7 @@ import { dirname, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import katex from 'katex';
 import type { MarkdownRenderer } from 'vitepress';
-import { generatedPage } from './generatedPages.js';
+import { generatedPage } from './generatedPages.ts';
 
 const DOCS = fileURLToPath(new URL('..', import.meta.url));
 const FORMULA = /^(\$\$?)([^\s$](?:[^$]*[^\s$])?)\1/;

@@ -1,7 +1,7 @@
 /** Derives the sidebar from docs/index.md, so that the site and the repository have the same table of contents. */
 import { readFileSync } from 'node:fs';
 import type { DefaultTheme } from 'vitepress';
-import { generatedPage } from './generatedPages.js';
+import { generatedPage } from './generatedPages.ts';
 
 /** Returns the pages that a text lists, followed by a group for each heading of the given level, such as `##`. */
 function parseContents(markdown: string, level: string): DefaultTheme.SidebarItem[] {

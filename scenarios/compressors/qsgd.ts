@@ -3,8 +3,8 @@
 import { compressor } from 'boundlab/define';
 import { record } from 'boundlab/functions';
 import { count } from 'boundlab/internal';
-import { dimensionOf } from './shared/dimension-of.js';
-import { qsgdOutcomes } from './shared/qsgdOutcomes.js';
+import { dimensionOf } from './shared/dimension-of.ts';
+import { qsgdOutcomes } from './shared/qsgdOutcomes.ts';
 
 /**
  * QSGD stochastic quantization with s = `levels`. It is unbiased with `omega = min(d/(4*s^2), sqrt(d)/s)`, because each

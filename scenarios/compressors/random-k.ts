@@ -2,7 +2,7 @@
 
 import { compressor } from 'boundlab/define';
 import { record, type Scalar, type Stream } from 'boundlab/functions';
-import { dimensionOf, entriesKept } from './shared/dimension-of.js';
+import { dimensionOf, entriesKept } from './shared/dimension-of.ts';
 
 /** Returns a function that keeps k uniformly random entries out of `dim`, and sets the others to zero. */
 function selection(k: number, dim: number): (out: Scalar[], zero: Scalar, stream: Stream) => void {

@@ -1,6 +1,6 @@
 import { compressor } from 'boundlab/define';
 import { record } from 'boundlab/functions';
-import { dimensionOf } from './shared/dimension-of.js';
+import { dimensionOf } from './shared/dimension-of.ts';
 
 /**
  * The one-bit compressor `C(x) = |x|_1/d*sign(x)`, with sign(0) = 0. Since `|C(x) - x|^2 <= |x|^2 - |x|_1^2/d`, it has

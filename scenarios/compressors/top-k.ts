@@ -1,6 +1,6 @@
 import { compressor } from 'boundlab/define';
 import { record } from 'boundlab/functions';
-import { dimensionOf, entriesKept } from './shared/dimension-of.js';
+import { dimensionOf, entriesKept } from './shared/dimension-of.ts';
 
 /**
  * Keeps the k = `entries` entries of largest magnitude, and the first at a tie. It has delta = k/d, which equal

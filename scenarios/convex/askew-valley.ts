@@ -11,7 +11,7 @@ import {
   square,
   sumObjective,
 } from 'boundlab/functions';
-import { HUBER } from '../shared/formulas.js';
+import { HUBER } from '../shared/formulas.ts';
 
 /**
  * A valley that is not aligned with the coordinates: `f(x) = L*<u, x>^2/(2*|u|^2) + l*sum_i huber(x_i, kink)` with u =

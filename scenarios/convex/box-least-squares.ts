@@ -15,7 +15,7 @@ import {
   table,
 } from 'boundlab/functions';
 import { boxCorner, sumOfSquares } from 'boundlab/internal';
-import { hasNonzeroRow } from './shared/rows.js';
+import { hasNonzeroRow } from './shared/rows.ts';
 
 /**
  * `f(x) = |A*(x - c)|^2/2 + <g, x - c>` on the box `|x_i| <= 1`, with the minimum 0 at c and `L = lambda_max(A^T*A)`. A

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { huberLink, list, positive, real, record, separable } from 'boundlab/functions';
-import { HUBER } from '../shared/formulas.js';
+import { HUBER } from '../shared/formulas.ts';
 
 /** `f(x) = L*sum_i huber(x_i, kink)`, with the minimum 0 at 0. @experimental */
 export const coordinateHuber = scenario({

@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { huberLink, positive, record, safelyAbove, separable } from 'boundlab/functions';
 import { count } from 'boundlab/internal';
-import { HUBER } from '../shared/formulas.js';
+import { HUBER } from '../shared/formulas.ts';
 
 /**
  * The worst smooth convex function for `steps` iterations of gradient descent with the step size h/L. It is a Huber

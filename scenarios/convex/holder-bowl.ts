@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { generic, positive, real, record, type Scalar } from 'boundlab/functions';
-import { radialInstance, radialPower } from '../shared/radialPower.js';
+import { radialInstance, radialPower } from '../shared/radialPower.ts';
 
 /** `f(x) = weight*|x|^(1 + nu)/(1 + nu)`. For nu < 1, it is not smooth at its minimizer 0. @experimental */
 export const holderBowl = scenario({

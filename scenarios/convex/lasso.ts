@@ -15,8 +15,8 @@ import {
   sumObjective,
   table,
 } from 'boundlab/functions';
-import { LASSO_TERM } from '../shared/formulas.js';
-import { hasNonzeroRow } from './shared/rows.js';
+import { LASSO_TERM } from '../shared/formulas.ts';
+import { hasNonzeroRow } from './shared/rows.ts';
 
 /**
  * A lasso with a planted solution c: `F(x) = |A*(x - c)|^2/2 - weight*<s, x> + weight*|x|_1`, where s is a subgradient

@@ -12,8 +12,8 @@ import {
   table,
 } from 'boundlab/functions';
 import { lengthOf } from 'boundlab/internal';
-import { BALANCED_ROWS } from '../shared/formulas.js';
-import { hasNonzeroRow, withBalancingRow } from './shared/rows.js';
+import { BALANCED_ROWS } from '../shared/formulas.ts';
+import { hasNonzeroRow, withBalancingRow } from './shared/rows.ts';
 
 /**
  * `f(x) = t*log(mean_i exp(<a_i, x - center>/t))` with t = `temperature`. The `rows` are integers that sum to 0, so the

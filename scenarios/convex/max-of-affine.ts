@@ -11,8 +11,8 @@ import {
   table,
 } from 'boundlab/functions';
 import { lengthOf } from 'boundlab/internal';
-import { BALANCED_ROWS } from '../shared/formulas.js';
-import { hasNonzeroRow, withBalancingRow } from './shared/rows.js';
+import { BALANCED_ROWS } from '../shared/formulas.ts';
+import { hasNonzeroRow, withBalancingRow } from './shared/rows.ts';
 
 /**
  * `f(x) = max(max_i <rows_i, y>, max_j (<cuts_j, y> - offsets_j))` with `y = x - center`. The rows are integers that

@@ -1,8 +1,8 @@
 import { scenario } from 'boundlab/define';
 import { filter, largestCurvature, list, real, record, safelyAbove, shifted, table } from 'boundlab/functions';
 import { lengthOf, logisticDivergence } from 'boundlab/internal';
-import { LOGISTIC_DIVERGENCE } from '../shared/formulas.js';
-import { hasNonzeroRow } from './shared/rows.js';
+import { LOGISTIC_DIVERGENCE } from '../shared/formulas.ts';
+import { hasNonzeroRow } from './shared/rows.ts';
 
 /**
  * Logistic regression `mean_i log(1 + exp(-(margins_i + <a_i, x - center>)))`, minus its tangent at the center, where

@@ -2,9 +2,9 @@
 
 import { scenario } from 'boundlab/define';
 import { choice, filter, integer, list, positive, real, record } from 'boundlab/functions';
-import { DATA_ROWS } from '../shared/formulas.js';
-import { fittedLeastSquares } from './shared/fit.js';
-import { columnsOf, DATASETS, type DatasetName } from './shared/tables.js';
+import { DATA_ROWS } from '../shared/formulas.ts';
+import { fittedLeastSquares } from './shared/fit.ts';
+import { columnsOf, DATASETS, type DatasetName } from './shared/tables.ts';
 
 const fits = ({ dataset, start }: { dataset: DatasetName; start: number[] }): boolean =>
   start.length <= columnsOf(dataset, 'regression');

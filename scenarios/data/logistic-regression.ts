@@ -2,9 +2,9 @@
 
 import { scenario } from 'boundlab/define';
 import { choice, filter, integer, list, positive, real, record } from 'boundlab/functions';
-import { DATA_ROWS } from '../shared/formulas.js';
-import { type Fitted, fittedLogistic } from './shared/fit.js';
-import { columnsOf, DATASETS } from './shared/tables.js';
+import { DATA_ROWS } from '../shared/formulas.ts';
+import { type Fitted, fittedLogistic } from './shared/fit.ts';
+import { columnsOf, DATASETS } from './shared/tables.ts';
 
 /**
  * Sets the initial point at the fraction `startFraction` of the way from the minimizer to `start`, so that points near

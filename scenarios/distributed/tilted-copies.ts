@@ -14,7 +14,7 @@ import {
   sumObjective,
 } from 'boundlab/functions';
 import { balanced } from 'boundlab/internal';
-import { BALANCED_TILTS } from '../shared/formulas.js';
+import { BALANCED_TILTS } from '../shared/formulas.ts';
 
 /**
  * All workers have the same quadratic or wavy function, each plus a linear term from `linearTerms`. The linear terms

@@ -2,7 +2,7 @@
 
 import { scenario } from 'boundlab/define';
 import { linear, positive, real, record, safelyAbove, sumObjective } from 'boundlab/functions';
-import { lopsidedSquare } from '../strongly-convex/lopsided-square.js';
+import { lopsidedSquare } from '../strongly-convex/lopsided-square.ts';
 
 /**
  * Two workers have the losses `f(x) + tilt*x` and `f(x) - tilt*x`, where f has the curvature 1 for x > 0, and `low`

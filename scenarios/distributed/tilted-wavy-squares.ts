@@ -13,7 +13,7 @@ import {
   sumObjective,
 } from 'boundlab/functions';
 import { balanced, WAVY_MU, wavySquare } from 'boundlab/internal';
-import { BALANCED_TILTS } from '../shared/formulas.js';
+import { BALANCED_TILTS } from '../shared/formulas.ts';
 
 /**
  * Each worker has the PL function `weight*(x^2 + 3*sin(x)^2)` plus a linear term. The linear terms sum to exactly 0.

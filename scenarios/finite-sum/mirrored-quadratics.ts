@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { diagonalQuadratic, list, positive, real, record, rotated } from 'boundlab/functions';
 import { planted, roundedUp } from 'boundlab/internal';
-import { REFLECTION } from '../shared/formulas.js';
+import { REFLECTION } from '../shared/formulas.ts';
 
 /**
  * Two quadratics in the plane with the eigenvalues mu and L, and the gradients `±linearTerm` along the second axis at

@@ -3,7 +3,7 @@
 import { scenario } from 'boundlab/define';
 import { integer, list, positive, real, record, table } from 'boundlab/functions';
 import { tiltedSum } from 'boundlab/internal';
-import { CYCLIC_TILTS } from '../shared/formulas.js';
+import { CYCLIC_TILTS } from '../shared/formulas.ts';
 
 const SHARED = [
   'finite-sum(n)',

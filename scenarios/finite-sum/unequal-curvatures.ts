@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { generatedAs, integer, list, positive, real, record, table } from 'boundlab/functions';
 import { roundedUp, tiltedSum } from 'boundlab/internal';
-import { CYCLIC_TILTS } from '../shared/formulas.js';
+import { CYCLIC_TILTS } from '../shared/formulas.ts';
 
 /**
  * A finite sum of tilted diagonal quadratics whose smoothness constants are known integer multiples of h, for

@@ -9,9 +9,9 @@
 import { scenario } from 'boundlab/define';
 import { filter, record } from 'boundlab/functions';
 import { parabolicHull } from 'boundlab/internal';
-import { envelope, KINK_TERM } from '../shared/formulas.js';
-import { withKink } from './shared/composite.js';
-import { type Fields, type Lengths, wide } from './shared/wide.js';
+import { envelope, KINK_TERM } from '../shared/formulas.ts';
+import { withKink } from './shared/composite.ts';
+import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const shape = ({ constant, points, heights, slopes, offsets, vector }: Fields, sizes: Lengths) =>
   filter(

@@ -9,9 +9,9 @@
 import { scenario } from 'boundlab/define';
 import { generatedAs, list, maxOfAffineObjective, real, record, table } from 'boundlab/functions';
 import { lengthOf } from 'boundlab/internal';
-import { POLYTOPE } from '../shared/formulas.js';
-import { onPolytope, polytopeConstants } from './shared/composite.js';
-import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './shared/wide.js';
+import { POLYTOPE } from '../shared/formulas.ts';
+import { onPolytope, polytopeConstants } from './shared/composite.ts';
+import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './shared/wide.ts';
 
 const shape = ({ slopes, offsets, points }: Fields, vertices: typeof points, start: Fields['vector'], sizes: Lengths) =>
   record({ slopes, offsets, linearTerm: start, vertices, start }, sizes);

@@ -9,9 +9,9 @@
 import { scenario } from 'boundlab/define';
 import { generatedAs, list, real, record, table } from 'boundlab/functions';
 import { parabolicHull } from 'boundlab/internal';
-import { envelope, POLYTOPE } from '../shared/formulas.js';
-import { onPolytope, polytopeConstants } from './shared/composite.js';
-import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './shared/wide.js';
+import { envelope, POLYTOPE } from '../shared/formulas.ts';
+import { onPolytope, polytopeConstants } from './shared/composite.ts';
+import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './shared/wide.ts';
 
 const shape = (
   { constant, points, heights, slopes, vector }: Fields,

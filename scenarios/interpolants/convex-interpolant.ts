@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { maxOfAffineObjective, record } from 'boundlab/functions';
 import { lengthOf, maxOfAffineProximal } from 'boundlab/internal';
-import { type Fields, type Lengths, wide } from './shared/wide.js';
+import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const shape = ({ slopes, offsets, vector }: Fields, sizes: Lengths) =>
   record({ slopes, offsets, start: vector }, { d: sizes.d, m: sizes.m });

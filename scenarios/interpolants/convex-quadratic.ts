@@ -7,7 +7,7 @@
 
 import { scenario } from 'boundlab/define';
 import { diagonalQuadratic, filter, generatedAs, list, real, record } from 'boundlab/functions';
-import { accepted, FEW, type Fields, generated, type Lengths, MANY, MAX_MAGNITUDE } from './shared/wide.js';
+import { accepted, FEW, type Fields, generated, type Lengths, MANY, MAX_MAGNITUDE } from './shared/wide.ts';
 
 const shape = ({ constant, vector }: Fields, maxCurvature: number, { d }: Lengths) =>
   filter(

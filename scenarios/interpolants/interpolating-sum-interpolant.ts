@@ -9,9 +9,9 @@
 import { scenario } from 'boundlab/define';
 import { record } from 'boundlab/functions';
 import { planted } from 'boundlab/internal';
-import { envelope } from '../shared/formulas.js';
-import { hulls, parts } from './shared/sums.js';
-import { type Fields, type Lengths, wide } from './shared/wide.js';
+import { envelope } from '../shared/formulas.ts';
+import { hulls, parts } from './shared/sums.ts';
+import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const shape = (fields: Fields, sizes: Lengths) =>
   record(

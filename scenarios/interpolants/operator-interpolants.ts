@@ -13,7 +13,7 @@ import {
   type ScenarioProblem,
 } from 'boundlab/functions';
 import { nonexpansiveInterpolant } from 'boundlab/internal';
-import { type Fields, type Lengths, wide } from './shared/wide.js';
+import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const INTERPOLANT =
   'sum_i w_i*images_i, where w >= 0 with sum_i w_i <= 1 minimizes |2*x - sum_i w_i*points_i|^2 + ' +

@@ -9,7 +9,7 @@
 import { scenario } from 'boundlab/define';
 import { record } from 'boundlab/functions';
 import { parabolicHull } from 'boundlab/internal';
-import { type Fields, type Lengths, wide } from './shared/wide.js';
+import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>
   record({ L: constant, anchors: points, heights, start: vector }, { d: sizes.d, n: sizes.n });

@@ -8,7 +8,7 @@
 
 import { scenario } from 'boundlab/define';
 import { diagonalQuadratic, maxOfAffineObjective, record, sumObjective } from 'boundlab/functions';
-import { type Fields, type Lengths, wide } from './shared/wide.js';
+import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const shape = ({ constant, slopes, offsets, vector }: Fields, sizes: Lengths) =>
   record({ mu: constant, slopes, offsets, start: vector }, { d: sizes.d, m: sizes.m });

@@ -7,7 +7,7 @@
 
 import { scenario } from 'boundlab/define';
 import { diagonalQuadratic, filter, generatedAs, list, positive, record } from 'boundlab/functions';
-import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './shared/wide.js';
+import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './shared/wide.ts';
 
 const shape = ({ constant, vector }: Fields, spectrum: typeof vector, { d }: Lengths) =>
   filter(

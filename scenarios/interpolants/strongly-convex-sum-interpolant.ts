@@ -9,9 +9,9 @@
 import { scenario } from 'boundlab/define';
 import { filter, list, record, safelyAbove } from 'boundlab/functions';
 import { meanSquare, planted } from 'boundlab/internal';
-import { BALANCED_TILTS, envelope } from '../shared/formulas.js';
-import { balanced, hulls, inFloats, parts } from './shared/sums.js';
-import { type Fields, type Lengths, wide } from './shared/wide.js';
+import { BALANCED_TILTS, envelope } from '../shared/formulas.ts';
+import { balanced, hulls, inFloats, parts } from './shared/sums.ts';
+import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const shape = (fields: Fields, sizes: Lengths) =>
   filter(

@@ -18,7 +18,7 @@ import {
 import { plainKernels, stream } from 'boundlab/internal';
 import { dot } from 'boundlab/math';
 import { Matrix, solve } from 'ml-matrix';
-import { dimension, examples, magnitude, ridge } from './shared/sizes.js';
+import { dimension, examples, magnitude, ridge } from './shared/sizes.ts';
 
 /** An upper bound on the computed length of a row, and on its square. */
 const UNIT = 1 + 1e-12;

@@ -17,8 +17,8 @@ import {
   separable,
 } from 'boundlab/functions';
 import { WHOLE_SPACE } from 'boundlab/internal';
-import { quadratic } from '../strongly-convex/quadratic.js';
-import { factor, fraction, initialPoint, magnitude, spread } from './shared/sizes.js';
+import { quadratic } from '../strongly-convex/quadratic.ts';
+import { factor, fraction, initialPoint, magnitude, spread } from './shared/sizes.ts';
 
 const count = generatedAs(integer(1, 4), integer(1, 100_000));
 

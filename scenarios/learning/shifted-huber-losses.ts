@@ -13,7 +13,7 @@ import {
   shifted,
   table,
 } from 'boundlab/functions';
-import { HUBER } from '../shared/formulas.js';
+import { HUBER } from '../shared/formulas.ts';
 
 /**
  * Huber losses with the minimum 0 at each of the `examples`. Far from the examples they are linear, so the runs of SGD

@@ -15,7 +15,7 @@ import {
   table,
 } from 'boundlab/functions';
 import { largestDual, largestSquare, NORMS, type Norm, steepestIn, WAVY_MU, wavySquare } from 'boundlab/internal';
-import { HUBER } from '../shared/formulas.js';
+import { HUBER } from '../shared/formulas.ts';
 
 /**
  * f(X) = sum_ij phi(X_ij - A_ij) on m x n matrices in row-major order, from X = 0, with |phi''| <= L. Its smoothness

@@ -1,7 +1,7 @@
 import { noise } from 'boundlab/define';
 import { integer, record } from 'boundlab/functions';
 import { normBounds, roundedUp, varianceBounds } from 'boundlab/internal';
-import { coordinateBound } from './shared/coordinate-bound.js';
+import { coordinateBound } from './shared/coordinate-bound.ts';
 
 /**
  * The exact gradient, as the limiting case of every stochastic setting. `sigma2` is the declared bound on its variance.

@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { generic, positive, real, record, type Scalar, safelyAbove } from 'boundlab/functions';
 import { pow } from 'boundlab/math';
-import { radialInstance, radialPower } from '../shared/radialPower.js';
+import { radialInstance, radialPower } from '../shared/radialPower.ts';
 
 /** `f(x) = -weight*|x|^(1 + nu)/(1 + nu)`. Its gradient grows along a descent step. @experimental */
 export const holderHill = scenario({

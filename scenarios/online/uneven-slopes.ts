@@ -2,8 +2,8 @@
 
 import { scenario } from 'boundlab/define';
 import { generatedAs, integer, record, type ScenarioProblem } from 'boundlab/functions';
-import { dimension, spread, weightsOf } from '../large/shared/sizes.js';
-import { linearOnBox } from './linear-on-box.js';
+import { dimension, spread, weightsOf } from '../large/shared/sizes.ts';
+import { linearOnBox } from './linear-on-box.ts';
 
 /**
  * Linear losses on `[-1, 1]^d`, from the corner (1, ..., 1). The slope of coordinate i is `1.125/i` and `-0.875/i` in

@@ -2,8 +2,8 @@
 
 import { scenario } from 'boundlab/define';
 import { boxSet, type Field, type Losses, record, type Scalar, safelyAbove } from 'boundlab/functions';
-import { dimension, spread, weightsOf } from '../large/shared/sizes.js';
-import { normBound } from '../products/terms.js';
+import { dimension, spread, weightsOf } from '../large/shared/sizes.ts';
+import { normBound } from '../products/terms.ts';
 
 const target = (round: number): number => (round % 2 === 0 ? -1 : 1);
 

@@ -20,9 +20,9 @@ import {
   separable,
 } from 'boundlab/functions';
 import { WAVY_GAMMA, WAVY_MU, wavySquare } from 'boundlab/internal';
-import { curvatures } from '../shared/coordinateCurvatures.js';
-import { HUBER, REFLECTION } from '../shared/formulas.js';
-import { twoCurvatures } from '../shared/twoCurvatures.js';
+import { curvatures } from '../shared/coordinateCurvatures.ts';
+import { HUBER, REFLECTION } from '../shared/formulas.ts';
+import { twoCurvatures } from '../shared/twoCurvatures.ts';
 
 const FIELDS = {
   weights: list('d', positive(0.2, 5)),

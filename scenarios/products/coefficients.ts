@@ -9,10 +9,10 @@
 import type { HalfLine } from 'boundlab/functions';
 import type { Facts } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
-import type { Family, Group } from './families.js';
-import { type Instance, splitRatio, unitLength } from './fields.js';
-import type { Piece } from './pieces.js';
-import type { PlacedTerm, Term } from './terms.js';
+import type { Family, Group } from './families.ts';
+import { type Instance, splitRatio, unitLength } from './fields.ts';
+import type { Piece } from './pieces.ts';
+import type { PlacedTerm, Term } from './terms.ts';
 
 export interface Coefficients {
   readonly sides: readonly [right: HalfLine, left: HalfLine];

@@ -1,9 +1,9 @@
 /** Derives the properties of a product and their constants from the knots and curvatures of its piece. */
 import { type HalfLine, piecewiseQuadratic, safelyAbove, safelyBelow } from 'boundlab/functions';
 import type { Facts } from 'boundlab/internal';
-import type { Coefficients } from './coefficients.js';
-import { average, countComponents, type Group } from './families.js';
-import { normBound } from './terms.js';
+import type { Coefficients } from './coefficients.ts';
+import { average, countComponents, type Group } from './families.ts';
+import { normBound } from './terms.ts';
 
 type Sides = readonly HalfLine[];
 type Summand = Omit<Group, 'size'>;

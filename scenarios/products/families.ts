@@ -1,8 +1,8 @@
 /** The families of products: one function, or a finite sum whose components form two groups. */
 import { generatedAs, type InstanceGenerator, positive, safelyAbove } from 'boundlab/functions';
 import { count, type Facts } from 'boundlab/internal';
-import { factor, spread } from '../large/shared/sizes.js';
-import { type FieldName, type Instance, type Row, splitRatio } from './fields.js';
+import { factor, spread } from '../large/shared/sizes.ts';
+import { type FieldName, type Instance, type Row, splitRatio } from './fields.ts';
 
 /** A group of equal components. Each is the common function times `weight`, plus a linear term of slope `tilt`. */
 export interface Group {

@@ -1,8 +1,8 @@
 /** Prints a product with its numbers, so that a counterexample can be checked by hand. */
 import { type HalfLine, piecewiseQuadratic } from 'boundlab/functions';
-import type { Coefficients } from './coefficients.js';
-import type { Family } from './families.js';
-import type { Term } from './terms.js';
+import type { Coefficients } from './coefficients.ts';
+import type { Family } from './families.ts';
+import type { Term } from './terms.ts';
 
 /** The symbol of each coefficient in which the components can differ. */
 const SYMBOLS = { weight: 'w', tilt: 'b' };

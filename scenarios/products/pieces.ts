@@ -3,7 +3,7 @@
 import type { HalfLine } from 'boundlab/functions';
 import { safelyAbove } from 'boundlab/functions';
 import type { Facts } from 'boundlab/internal';
-import type { FieldName, Row } from './fields.js';
+import type { FieldName, Row } from './fields.ts';
 
 export interface Piece extends Row {
   /** The properties of f that are not derived from the knots and curvatures. */

@@ -1,8 +1,8 @@
 /** The nonsmooth terms h of products, each with a slope s for which h(x) + s*x_1 has the minimum 0 at x*. */
 import { boxSet, l1Norm, type Proximal, safelyAbove } from 'boundlab/functions';
 import { type Facts, WHOLE_SPACE } from 'boundlab/internal';
-import { initialPoint } from '../large/shared/sizes.js';
-import { type Instance, type Row, unitLength } from './fields.js';
+import { initialPoint } from '../large/shared/sizes.ts';
+import { type Instance, type Row, unitLength } from './fields.ts';
 
 export interface PlacedTerm {
   readonly proximal: Proximal;

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { generic, record } from 'boundlab/functions';
-import { factor, fraction, magnitude } from '../large/shared/sizes.js';
+import { factor, fraction, magnitude } from '../large/shared/sizes.ts';
 
 /**
  * A multiple of |x| whose kink is rounded: `f''(x) = M*max(0, w - |x|)` with w = width*D. The slope is `M*w^2/2`, so a

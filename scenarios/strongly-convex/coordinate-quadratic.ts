@@ -3,8 +3,8 @@
 import { scenario } from 'boundlab/define';
 import { diagonalQuadratic, filter, list, positive, real, record, rotated } from 'boundlab/functions';
 import { dot } from 'boundlab/math';
-import { curvatures } from '../shared/coordinateCurvatures.js';
-import { REFLECTION } from '../shared/formulas.js';
+import { curvatures } from '../shared/coordinateCurvatures.ts';
+import { REFLECTION } from '../shared/formulas.ts';
 
 /** Returns the radius of the initial sublevel set, which is attained along the flattest direction. */
 function radius(spectrum: readonly number[], normal: readonly number[], start: readonly number[]): number {

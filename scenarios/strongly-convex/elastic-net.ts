@@ -15,7 +15,7 @@ import {
   table,
 } from 'boundlab/functions';
 import { sumOfSquares } from 'boundlab/internal';
-import { LASSO_TERM } from '../shared/formulas.js';
+import { LASSO_TERM } from '../shared/formulas.ts';
 
 /**
  * {@link lasso} with `ridge/2*|x - c|^2` added to the smooth part, which then has `mu = ridge` and

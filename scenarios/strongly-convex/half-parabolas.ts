@@ -2,8 +2,8 @@
 
 import { scenario } from 'boundlab/define';
 import { generatedAs, piecewiseQuadratic, positive, record, safelyBelow, separable } from 'boundlab/functions';
-import { COMPONENTS, EXTRA_WEIGHT, TILTED, WEIGHTED, withTilts, withWeights } from '../large/shared/components.js';
-import { alternatingPoint, dimension, weightsOf } from '../large/shared/sizes.js';
+import { COMPONENTS, EXTRA_WEIGHT, TILTED, WEIGHTED, withTilts, withWeights } from '../large/shared/components.ts';
+import { alternatingPoint, dimension, weightsOf } from '../large/shared/sizes.ts';
 
 const FORMULA = 'f(x) = sum_j c_j*phi(x_j), c_j log-spaced in [2/kappa, 1], phi(u) = u^2/4 for u > 0, else u^2/2';
 const FIELDS = { d: dimension, kappa: generatedAs(positive(2, 100), positive(2, 1e16), 10) };

@@ -12,7 +12,7 @@ import {
   table,
 } from 'boundlab/functions';
 import { logisticDivergence } from 'boundlab/internal';
-import { LOGISTIC_DIVERGENCE } from '../shared/formulas.js';
+import { LOGISTIC_DIVERGENCE } from '../shared/formulas.ts';
 
 /**
  * {@link plantedLogistic} with a ridge term, and a linear term that keeps the minimum 0 at `center`. It has

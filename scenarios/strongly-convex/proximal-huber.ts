@@ -6,8 +6,8 @@
 import { scenario } from 'boundlab/define';
 import { boxSet, huberLink, linear, list, positive, real, record, safelyAbove, sumObjective } from 'boundlab/functions';
 import { boxCorner } from 'boundlab/internal';
-import { HUBER } from '../shared/formulas.js';
-import { twoCurvatures } from '../shared/twoCurvatures.js';
+import { HUBER } from '../shared/formulas.ts';
+import { twoCurvatures } from '../shared/twoCurvatures.ts';
 
 const SHAPE = { mu: positive(0.01, 10), kink: positive(0.01, 10) };
 

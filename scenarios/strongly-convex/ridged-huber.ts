@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { diagonalQuadratic, huberLink, positive, real, record, separable, sumObjective } from 'boundlab/functions';
-import { HUBER } from '../shared/formulas.js';
+import { HUBER } from '../shared/formulas.ts';
 
 /**
  * `f(x) = mu/2*x^2 + (L - mu)*huber(x, kink)`, with the curvature L up to the kink and mu beyond. Methods that estimate

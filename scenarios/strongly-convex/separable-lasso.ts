@@ -11,7 +11,7 @@ import {
   shifted,
   sumObjective,
 } from 'boundlab/functions';
-import { LASSO_TERM } from '../shared/formulas.js';
+import { LASSO_TERM } from '../shared/formulas.ts';
 
 /**
  * {@link lasso} with the diagonal Hessian `spectrum`, so that both parts have a proximal step. L and mu are the extreme

@@ -3,8 +3,8 @@
 import { type MethodRow, on } from 'boundlab/define';
 import { cubicNewton } from 'boundlab/methods';
 import { logarithmicWell, logisticTail, wavySquares } from 'boundlab/scenarios';
-import { atMinimizer } from './shared/generalization.js';
-import { againstK } from './shared/sweeps.js';
+import { atMinimizer } from './shared/generalization.ts';
+import { againstK } from './shared/sweeps.ts';
 
 export default {
   name: 'Cubic Newton',

@@ -11,8 +11,8 @@ import {
   tiltedLopsidedSquares,
   uniformRing,
 } from 'boundlab/scenarios';
-import { faintNoise, lazyClique, ring, scaledNoise, THREE_SCALES, unequal } from './shared/problems.js';
-import { againstExamples, againstNT, againstT, upTo } from './shared/sweeps.js';
+import { faintNoise, lazyClique, ring, scaledNoise, THREE_SCALES, unequal } from './shared/problems.ts';
+import { againstExamples, againstNT, againstT, upTo } from './shared/sweeps.ts';
 
 const threeScales = tiltedDented({ ...THREE_SCALES, n: 2, tilt: 0.2 });
 

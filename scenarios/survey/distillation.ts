@@ -12,8 +12,8 @@ import {
   testImages,
   train,
   trainedClassifier,
-} from './shared/classifier.js';
-import { Network, outputsOf } from './shared/network.js';
+} from './shared/classifier.ts';
+import { Network, outputsOf } from './shared/network.ts';
 
 const distillation = ({ width }: NetworkSize): Finding => ({
   headline: 'Soft labels teach more if there are few examples',

@@ -1,7 +1,7 @@
 /** Dynamical isometry: the theorems and experiments of this topic. */
 
 import type { TopicRow } from 'boundlab/define';
-import { drawSpread } from '../../theorems/networks/init-orthogonal-dynamical-isometry.js';
+import { drawSpread } from '../../theorems/networks/init-orthogonal-dynamical-isometry.ts';
 
 export default {
   name: 'Dynamical isometry',

@@ -3,9 +3,9 @@
 import { type MethodRow, on } from 'boundlab/define';
 import { pow } from 'boundlab/math';
 import { entropySgd } from 'boundlab/methods';
-import { localEntropyCurvature } from './shared/localEntropy.js';
-import { convex, faintNoise, nonConvex, pl, scaledNoise, stronglyConvex } from './shared/problems.js';
-import { againstExamples, againstT, upTo } from './shared/sweeps.js';
+import { localEntropyCurvature } from './shared/localEntropy.ts';
+import { convex, faintNoise, nonConvex, pl, scaledNoise, stronglyConvex } from './shared/problems.ts';
+import { againstExamples, againstT, upTo } from './shared/sweeps.ts';
 
 /** The scope grows with the horizon and the thermal noise falls, so that the floor falls like 1/√T. */
 const innerLoop = (T: number) => ({

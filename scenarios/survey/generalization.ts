@@ -3,8 +3,8 @@
 import { type ConfiguredMethod, type Finding, on, type TopicRow } from 'boundlab/define';
 import { runMethod } from 'boundlab/math';
 import { adam, gradientDescent } from 'boundlab/methods';
-import { privateFeatures } from '../../theorems/adaptive/overfitting.js';
-import { logGrid } from './shared/sweeps.js';
+import { privateFeatures } from '../../theorems/adaptive/overfitting.ts';
+import { logGrid } from './shared/sweeps.ts';
 
 const weightDecay: Finding = {
   headline: 'With weight decay, the gap stays small even with long steps',

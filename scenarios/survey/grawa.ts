@@ -4,9 +4,9 @@ import { type MethodRow, type ObservationContext, on, type Tuning } from 'boundl
 import { mean, pow, tabulate } from 'boundlab/math';
 import { grawa, grawaAtCenter, heterogeneousGrawa } from 'boundlab/methods';
 import { tiltedDented } from 'boundlab/scenarios';
-import { convex, faintNoise, nonConvex, pl, scaledNoise, stronglyConvex } from './shared/problems.js';
-import { againstT, logGrid, SHORT_STEPS, upTo } from './shared/sweeps.js';
-import { grawaGradients } from './shared/workers.js';
+import { convex, faintNoise, nonConvex, pl, scaledNoise, stronglyConvex } from './shared/problems.ts';
+import { againstT, logGrid, SHORT_STEPS, upTo } from './shared/sweeps.ts';
+import { grawaGradients } from './shared/workers.ts';
 
 /** The mean inverse gradient norm of the workers, as the claim prints it. */
 const MEAN_INVERSE = 'mean_{i=1}^{p_0} (1/|∇f(x_{i, k})|)';

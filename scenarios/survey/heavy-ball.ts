@@ -4,8 +4,8 @@ import { type MethodRow, on } from 'boundlab/define';
 import { type RealVector, runMethod } from 'boundlab/math';
 import { heavyBall, movingAverageSgd, stochasticHeavyBall, unifiedMomentum } from 'boundlab/methods';
 import { absoluteSum, halfParabolas, spectralQuadratic } from 'boundlab/scenarios';
-import { faintNoise, nonConvex, pl, scaledNoise } from './shared/problems.js';
-import { againstExamples, againstKappa, againstT, upTo } from './shared/sweeps.js';
+import { faintNoise, nonConvex, pl, scaledNoise } from './shared/problems.ts';
+import { againstExamples, againstKappa, againstT, upTo } from './shared/sweeps.ts';
 
 /** The gradient of scenarios/strongly-convex/lessard.ts. */
 const threeSlopes = ([x]: RealVector) => [x < 1 ? 25 * x : Math.max(x + 24, 25 * x - 24)];

@@ -11,9 +11,9 @@ import {
   randomWeights,
   tabulate,
 } from 'boundlab/math';
-import { toRows, toUnitVector } from './shared/classifier.js';
-import { type Matrix, Network, outputsOf } from './shared/network.js';
-import { gramMatrix, parities, TANH } from './shared/regression.js';
+import { toRows, toUnitVector } from './shared/classifier.ts';
+import { type Matrix, Network, outputsOf } from './shared/network.ts';
+import { gramMatrix, parities, TANH } from './shared/regression.ts';
 
 type Context = ObservationContext;
 

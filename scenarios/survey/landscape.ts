@@ -13,10 +13,10 @@ import {
   solve,
   transpose,
 } from 'boundlab/math';
-import { toRows } from './shared/classifier.js';
-import { Network } from './shared/network.js';
-import { gramMatrix, parities, TANH } from './shared/regression.js';
-import { logGrid } from './shared/sweeps.js';
+import { toRows } from './shared/classifier.ts';
+import { Network } from './shared/network.ts';
+import { gramMatrix, parities, TANH } from './shared/regression.ts';
+import { logGrid } from './shared/sweeps.ts';
 
 /**
  * Measures the squared loss on the straight path from some output weights to the nearest best ones.

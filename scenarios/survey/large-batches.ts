@@ -2,7 +2,7 @@
 
 import { on, type TopicRow } from 'boundlab/define';
 import { spectralDented } from 'boundlab/scenarios';
-import { noise } from './shared/problems.js';
+import { noise } from './shared/problems.ts';
 
 export default {
   name: 'Large batches',

@@ -4,8 +4,8 @@ import { type MethodRow, on } from 'boundlab/define';
 import { pow, tabulate } from 'boundlab/math';
 import { heterogeneousLocalSgd, localSgd } from 'boundlab/methods';
 import { gaussian, lopsidedSquare, tiltedLopsidedSquares, tiltedQuadratics } from 'boundlab/scenarios';
-import { convex, faintNoise, noise, nonConvex, pl, scaledNoise } from './shared/problems.js';
-import { againstExamples, againstK, againstNT, upTo } from './shared/sweeps.js';
+import { convex, faintNoise, noise, nonConvex, pl, scaledNoise } from './shared/problems.ts';
+import { againstExamples, againstK, againstNT, upTo } from './shared/sweeps.ts';
 
 /** Two workers that pull in opposite directions, from next to the minimizer. */
 const unequalWorkers = tiltedLopsidedSquares({ low: 0.25, tilt: 1, start: 0 });

@@ -2,9 +2,9 @@
 
 import type { Finding, NetworkSize, TopicRow } from 'boundlab/define';
 import { tabulate } from 'boundlab/math';
-import { between, type Net, pathThrough, stopsBetween } from '../../theorems/landscape/shared/dropoutPath.js';
-import { initialWeights, RELU, testLoss, toRows, train } from './shared/classifier.js';
-import { Network } from './shared/network.js';
+import { between, type Net, pathThrough, stopsBetween } from '../../theorems/landscape/shared/dropoutPath.ts';
+import { initialWeights, RELU, testLoss, toRows, train } from './shared/classifier.ts';
+import { Network } from './shared/network.ts';
 
 /**
  * Measures the largest loss on the theorem's path, at its dropout networks, at its ends, and halfway on the straight

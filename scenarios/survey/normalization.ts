@@ -1,7 +1,7 @@
 /** Normalization: the theorems and experiments of this topic. */
 import type { Finding, NetworkSize, TopicRow } from 'boundlab/define';
-import { initialWeights, RELU, testError, train } from './shared/classifier.js';
-import { Network } from './shared/network.js';
+import { initialWeights, RELU, testError, train } from './shared/classifier.ts';
+import { Network } from './shared/network.ts';
 
 const normalization = ({ width }: NetworkSize): Finding => ({
   headline: 'With batch normalization, large steps do not diverge',

@@ -11,8 +11,8 @@ import {
   toRows,
   toUnitVector,
   trainedClassifier,
-} from './shared/classifier.js';
-import { type Matrix, Network, outputsOf, type Vector } from './shared/network.js';
+} from './shared/classifier.ts';
+import { type Matrix, Network, outputsOf, type Vector } from './shared/network.ts';
 
 const difference = (a: Vector, b: Vector): Vector => a.map((entry, i) => entry - b[i]);
 

@@ -2,8 +2,8 @@
 
 import { type EmptyCell, type MethodRow, on } from 'boundlab/define';
 import { growingVariance } from 'boundlab/scenarios';
-import { nonConvex } from './shared/problems.js';
-import { againstT } from './shared/sweeps.js';
+import { nonConvex } from './shared/problems.ts';
+import { againstT } from './shared/sweeps.ts';
 
 const absent: EmptyCell = {
   reason: 'not in the handbook',

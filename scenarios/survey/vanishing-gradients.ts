@@ -2,8 +2,8 @@
 
 import type { Finding, NetworkSize, ObservationContext, TopicRow } from 'boundlab/define';
 import { activations, pow, type RealActivation, tabulate } from 'boundlab/math';
-import { toUnitVector } from './shared/classifier.js';
-import { type Matrix, Network, squaredGradients, type Vector } from './shared/network.js';
+import { toUnitVector } from './shared/classifier.ts';
+import { type Matrix, Network, squaredGradients, type Vector } from './shared/network.ts';
 
 type Context = ObservationContext;
 

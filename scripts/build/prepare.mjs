@@ -5,6 +5,6 @@
 import '../../src/cli/requireNode.mjs';
 import { realpathSync } from 'node:fs';
 
-const { build, ROOT } = await import('./targets.mjs');
+const { build, ROOT } = await import('./targets.ts');
 const project = process.env.npm_config_local_prefix ?? ROOT;
 await build([realpathSync(project) === ROOT ? 'program' : 'package']);

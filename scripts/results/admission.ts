@@ -6,9 +6,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import type { JsonTestResults } from 'vitest/node';
-import { library } from '../../src/api/handbook.js';
-import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../src/engines/proofs/lean/records.js';
-import { reportError, VITEST } from './steps.js';
+import { library } from '../../src/api/handbook.ts';
+import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../src/engines/proofs/lean/records.ts';
+import { reportError, VITEST } from './steps.ts';
 
 export const THEOREM_RULES = ['test/handbook/core.slow.ts', 'test/handbook/fieldOrder.test.ts'];
 export const ROW_RULES = [

@@ -1,10 +1,10 @@
 /** Writes the committed files that follow from the sources without an experiment. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { listPositions, rowOf, surveyRows } from '../../src/api/survey/rows.js';
-import { SETTINGS } from '../../src/model/definitions/surveyPosition.js';
-import { errataSections } from '../site/errataPage.js';
-import { writeCommittedPages } from '../site/referencePages.js';
-import { runNode, VITEST } from './steps.js';
+import { listPositions, rowOf, surveyRows } from '../../src/api/survey/rows.ts';
+import { SETTINGS } from '../../src/model/definitions/surveyPosition.ts';
+import { errataSections } from '../site/errataPage.ts';
+import { writeCommittedPages } from '../site/referencePages.ts';
+import { runNode, VITEST } from './steps.ts';
 
 export const COLUMNS = [...Object.keys(SETTINGS), 'networks'];
 
@@ -33,7 +33,7 @@ export function writeErrata(): void {
 }
 
 export function writeReference(): void {
-  runNode(['scripts/build/notices.mjs']);
+  runNode(['scripts/build/notices.ts']);
   writeCommittedPages('docs/reference');
   runNode([VITEST, 'run', 'test/api/apiReport.slow.ts', 'test/survey/constants.test.ts', '--update'], {
     BOUNDLAB_TARGETS: 'program',

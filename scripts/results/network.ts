@@ -2,12 +2,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import digits from '../../scenarios/data/digits.json' with { type: 'json' };
 import caption from '../../scenarios/survey/network-caption.json' with { type: 'json' };
-import { type DataProblemOptions, library, loadTheorem, Problem, run, theorem } from '../../src/index.js';
-import { minibatchSam } from '../../src/methods.js';
-import { type NetworkRow, networkFigure } from '../../src/output/plots/network.js';
-import { toSvg } from '../../src/output/plots/svg.js';
-import { withDigits } from '../../src/web/data/rounded.js';
-import { reportError } from './steps.js';
+import { type DataProblemOptions, library, loadTheorem, Problem, run, theorem } from '../../src/index.ts';
+import { minibatchSam } from '../../src/methods.ts';
+import { type NetworkRow, networkFigure } from '../../src/output/plots/network.ts';
+import { toSvg } from '../../src/output/plots/svg.ts';
+import { withDigits } from '../../src/web/data/rounded.ts';
+import { reportError } from './steps.ts';
 
 const STEPS = 2000;
 /** An iteration with a line search costs many passes over the data. */

@@ -1,9 +1,9 @@
 /** Writes the numbers of theorems, methods and bounds into the sentences of the README. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import type { HandbookIndex } from '../../src/api/list.js';
-import { isMethodRow, selectRows } from '../../src/api/survey/rows.js';
-import { isOurs, listSurvey, methodsWithOnlyOurBounds } from '../../src/api/survey/theorems.js';
-import { runNode } from './steps.js';
+import type { HandbookIndex } from '../../src/api/list.ts';
+import { isMethodRow, selectRows } from '../../src/api/survey/rows.ts';
+import { isOurs, listSurvey, methodsWithOnlyOurBounds } from '../../src/api/survey/theorems.ts';
+import { runNode } from './steps.ts';
 
 /** Lists each generated part of the README: the words before it, its current text, and the words after it. */
 function generatedParts({ theorems }: HandbookIndex): [before: string, value: number | string, after: string][] {
@@ -42,5 +42,5 @@ export function currentReadme(index: HandbookIndex): string {
 
 export function writeReadme(index: HandbookIndex): void {
   writeFileSync('README.md', currentReadme(index));
-  runNode(['scripts/lint/format.mjs', 'README.md']);
+  runNode(['scripts/lint/format.ts', 'README.md']);
 }

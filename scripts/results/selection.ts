@@ -1,10 +1,10 @@
 /** Resolves the names that `npm run update` is given. */
-import { matchingIds } from '../../src/api/catalog/patterns.js';
-import { library } from '../../src/api/handbook.js';
-import { listFindings, listPositions, selectRows } from '../../src/api/survey/rows.js';
-import { InstanceError } from '../../src/common/errors.js';
-import { didYouMean } from '../../src/common/suggestions.js';
-import { readRecording } from '../../test/handbook/recording/store.js';
+import { matchingIds } from '../../src/api/catalog/patterns.ts';
+import { library } from '../../src/api/handbook.ts';
+import { listFindings, listPositions, selectRows } from '../../src/api/survey/rows.ts';
+import { InstanceError } from '../../src/common/errors.ts';
+import { didYouMean } from '../../src/common/suggestions.ts';
+import { readRecording } from '../../test/handbook/recording/store.ts';
 
 const REFERENCE = 'reference';
 const NETWORK = 'network';

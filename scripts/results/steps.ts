@@ -1,6 +1,6 @@
 /** Runs the steps of `npm run update`, and reports their errors. */
 import { spawnSync } from 'node:child_process';
-import { EXIT } from '../../src/cli/terminal/usage.js';
+import { EXIT } from '../../src/cli/terminal/usage.ts';
 
 export const VITEST = 'node_modules/vitest/vitest.mjs';
 

@@ -1,10 +1,10 @@
 /** Generates the page of errata from the `falseClaims` of the handbook. */
 
-import { library } from '../../src/api/handbook.js';
-import { citation } from '../../src/model/definitions/reference.js';
-import type { ErratumSpec } from '../../src/model/reader/fields/theoremSpec.js';
-import { specOf } from '../../src/model/reader/theorem.js';
-import { listFalseClaimIds } from '../../theorems/index.js';
+import { library } from '../../src/api/handbook.ts';
+import { citation } from '../../src/model/definitions/reference.ts';
+import type { ErratumSpec } from '../../src/model/reader/fields/theoremSpec.ts';
+import { specOf } from '../../src/model/reader/theorem.ts';
+import { listFalseClaimIds } from '../../theorems/index.ts';
 
 const INTRODUCTION = `# Errata
 

@@ -1,7 +1,7 @@
 /** Converts the Jupyter notebooks, with their stored outputs, to pages of the documentation site. */
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, posix } from 'node:path';
-import { escaped } from '../../src/common/escaped.js';
+import { escaped } from '../../src/common/escaped.ts';
 
 const NOTEBOOKS = new URL('../../notebooks/', import.meta.url);
 const OUTPUT = new URL('../../docs/notebooks/', import.meta.url);

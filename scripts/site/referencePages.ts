@@ -3,11 +3,11 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { COMMANDS } from '../../src/cli/commandTable.js';
-import { errataSections } from './errataPage.js';
-import { measurementSections } from './measurementsPage.js';
-import { schemaSections } from './schemaPages.js';
-import { escapeCell } from './tables.js';
+import { COMMANDS } from '../../src/cli/commandTable.ts';
+import { errataSections } from './errataPage.ts';
+import { measurementSections } from './measurementsPage.ts';
+import { schemaSections } from './schemaPages.ts';
+import { escapeCell } from './tables.ts';
 
 export const MAIN = fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url));
 

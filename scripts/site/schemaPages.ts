@@ -1,8 +1,8 @@
 /** Turns the JSON Schemas of the package into the tables of docs/reference/schemas.md. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { escapeCell } from './tables.js';
+import { escapeCell } from './tables.ts';
 
-/** The part of JSON Schema that scripts/build/schemas.mjs writes. */
+/** The part of JSON Schema that scripts/build/schemas.ts writes. */
 interface Schema {
   readonly $ref?: string;
   readonly description?: string;

@@ -1,27 +1,27 @@
 /** The use case `ask`: infers a formula for each `?` in a theorem from its worst cases. */
 
-import { type Control, reporter } from '../common/control.js';
-import { InstanceError, UnsupportedError } from '../common/errors.js';
-import { expectSize } from '../common/limits.js';
-import { didYouMean } from '../common/suggestions.js';
-import type { Answer } from '../engines/inference/answer.js';
-import { type AnsweredQuestion, answerQuestions } from '../engines/inference/answers.js';
-import type { ResultCache } from '../engines/inference/cache.js';
-import { hasChoice, isQuestion } from '../engines/inference/unknown.js';
-import { unfold } from '../language/ir/formula.js';
-import type { Expr, Notation } from '../language/ir/nodes.js';
-import { UNKNOWN } from '../language/ir/solve.js';
-import { userName } from '../language/ir/symbols.js';
-import { references, rewrite } from '../language/ir/traverse.js';
-import { notationField } from '../language/print/notation.js';
-import { withParameters } from '../model/definitions/applyChange.js';
-import { leadOf } from '../model/definitions/claim.js';
-import type { Theorem } from '../model/definitions/theorem.js';
-import { bindParameters, definedParameters } from '../model/simulation/cases/bindParameters.js';
-import { expectWholeClasses, isOfFamily } from '../model/simulation/setup/hypotheses.js';
-import { theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.js';
-import { inEngineSymbols, parameterText } from '../model/simulation/text/describe.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { type Control, reporter } from '../common/control.ts';
+import { InstanceError, UnsupportedError } from '../common/errors.ts';
+import { expectSize } from '../common/limits.ts';
+import { didYouMean } from '../common/suggestions.ts';
+import type { Answer } from '../engines/inference/answer.ts';
+import { type AnsweredQuestion, answerQuestions } from '../engines/inference/answers.ts';
+import type { ResultCache } from '../engines/inference/cache.ts';
+import { hasChoice, isQuestion } from '../engines/inference/unknown.ts';
+import { unfold } from '../language/ir/formula.ts';
+import type { Expr, Notation } from '../language/ir/nodes.ts';
+import { UNKNOWN } from '../language/ir/solve.ts';
+import { userName } from '../language/ir/symbols.ts';
+import { references, rewrite } from '../language/ir/traverse.ts';
+import { notationField } from '../language/print/notation.ts';
+import { withParameters } from '../model/definitions/applyChange.ts';
+import { leadOf } from '../model/definitions/claim.ts';
+import type { Theorem } from '../model/definitions/theorem.ts';
+import { bindParameters, definedParameters } from '../model/simulation/cases/bindParameters.ts';
+import { expectWholeClasses, isOfFamily } from '../model/simulation/setup/hypotheses.ts';
+import { theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.ts';
+import { inEngineSymbols, parameterText } from '../model/simulation/text/describe.ts';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.ts';
 
 /** Stores solved worst cases by key, so that an interrupted `ask` can resume. A `Map` is one. */
 export type WorstCaseCache = ResultCache;

@@ -1,10 +1,10 @@
 /** The use case `prove --best-rate`: the best linear convergence rate that a quadratic Lyapunov function gives. */
 
-import { type Control, reporter } from '../common/control.js';
-import { type BestRate, searchBestRate } from '../engines/proofs/search/rate.js';
-import { evaluateGiven } from '../model/simulation/cases/givenValues.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
-import { apartFromSet } from './optionFields.js';
+import { type Control, reporter } from '../common/control.ts';
+import { type BestRate, searchBestRate } from '../engines/proofs/search/rate.ts';
+import { evaluateGiven } from '../model/simulation/cases/givenValues.ts';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.ts';
+import { apartFromSet } from './optionFields.ts';
 
 /** The options of {@link bestRate}. */
 export interface BestRateOptions extends UserDefinitions {

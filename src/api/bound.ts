@@ -1,30 +1,30 @@
 /** The use case `bound`: evaluates the right side of a claim, without running the method. */
 
-import { formatValue, InstanceError } from '../common/errors.js';
-import { didYouMean } from '../common/suggestions.js';
-import { measuresIn, observeKnown, WITHHELD, WITHHELD_VECTOR, Withheld } from '../engines/solvers/withheldIterates.js';
-import { literal } from '../language/ir/build.js';
-import { freeSymbols, hasPlaceholder } from '../language/ir/formula.js';
-import type { Expr } from '../language/ir/nodes.js';
-import { formulaText } from '../language/print/formula.js';
-import type { Claim } from '../model/definitions/claim.js';
-import type { Measure } from '../model/definitions/measure.js';
-import type { RunView } from '../model/definitions/methodContext.js';
-import type { ParameterRule } from '../model/definitions/theorem.js';
-import { brokenConditions } from '../model/simulation/cases/admissibility.js';
-import { bindParameters, definedParameters } from '../model/simulation/cases/bindParameters.js';
-import { claimNumber } from '../model/simulation/cases/userTestCase.js';
-import { comparer } from '../model/simulation/compare/compare.js';
-import { methodParameters } from '../model/simulation/run/methodParameters.js';
-import { hypothesesOf } from '../model/simulation/setup/hypotheses.js';
-import { requirementsOf } from '../model/simulation/setup/registry.js';
-import { constantsOf, scopeOf } from '../model/simulation/setup/symbolValues.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.js';
-import { claimStatement, inEngineSymbols, symbolText } from '../model/simulation/text/describe.js';
-import { sharedArena } from '../numerics/arena.js';
-import { floatField, floatSpace } from '../numerics/spaces/float64.js';
-import type { Scalar } from '../numerics/spaces/space.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { formatValue, InstanceError } from '../common/errors.ts';
+import { didYouMean } from '../common/suggestions.ts';
+import { measuresIn, observeKnown, WITHHELD, WITHHELD_VECTOR, Withheld } from '../engines/solvers/withheldIterates.ts';
+import { literal } from '../language/ir/build.ts';
+import { freeSymbols, hasPlaceholder } from '../language/ir/formula.ts';
+import type { Expr } from '../language/ir/nodes.ts';
+import { formulaText } from '../language/print/formula.ts';
+import type { Claim } from '../model/definitions/claim.ts';
+import type { Measure } from '../model/definitions/measure.ts';
+import type { RunView } from '../model/definitions/methodContext.ts';
+import type { ParameterRule } from '../model/definitions/theorem.ts';
+import { brokenConditions } from '../model/simulation/cases/admissibility.ts';
+import { bindParameters, definedParameters } from '../model/simulation/cases/bindParameters.ts';
+import { claimNumber } from '../model/simulation/cases/userTestCase.ts';
+import { comparer } from '../model/simulation/compare/compare.ts';
+import { methodParameters } from '../model/simulation/run/methodParameters.ts';
+import { hypothesesOf } from '../model/simulation/setup/hypotheses.ts';
+import { requirementsOf } from '../model/simulation/setup/registry.ts';
+import { constantsOf, scopeOf } from '../model/simulation/setup/symbolValues.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.ts';
+import { claimStatement, inEngineSymbols, symbolText } from '../model/simulation/text/describe.ts';
+import { sharedArena } from '../numerics/arena.ts';
+import { floatField, floatSpace } from '../numerics/spaces/float64.ts';
+import type { Scalar } from '../numerics/spaces/space.ts';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.ts';
 
 /** The options of {@link bound}. @experimental */
 export interface BoundOptions extends UserDefinitions {

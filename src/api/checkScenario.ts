@@ -1,7 +1,7 @@
 /** Tests whether a user's scenario has the properties that it declares. */
 
-import { auditScenario, type ScenarioAudit } from '../model/simulation/cases/validateScenario.js';
-import { candidates, type Library } from '../model/simulation/setup/registry.js';
+import { auditScenario, type ScenarioAudit } from '../model/simulation/cases/validateScenario.ts';
+import { candidates, type Library } from '../model/simulation/setup/registry.ts';
 
 export interface ScenarioResult extends ScenarioAudit {
   /** The ids of the theorems that are tested on the scenario. */

@@ -3,7 +3,7 @@
  * lets it do so without the slow import of all built-in theorems.
  */
 
-import { LEVELS, type Level } from '../model/simulation/effort.js';
+import { LEVELS, type Level } from '../model/simulation/effort.ts';
 
 export const LEVEL_NAMES = Object.keys(LEVELS) as readonly Level[];
 

@@ -1,9 +1,9 @@
 /** The use case `list`: selects and counts theorems in the index that the build wrote, without loading any of them. */
 
-import { Finder } from './catalog/finder.js';
-import type { Indexed } from './catalog/indexed.js';
-import type { ListEntry } from './catalog/listEntry.js';
-import { isName, matchingIds } from './catalog/patterns.js';
+import { Finder } from './catalog/finder.ts';
+import type { Indexed } from './catalog/indexed.ts';
+import type { ListEntry } from './catalog/listEntry.ts';
+import { isName, matchingIds } from './catalog/patterns.ts';
 
 export interface HandbookIndex {
   readonly theorems: readonly ListEntry[];

@@ -1,27 +1,27 @@
 /** Narrows the test cases of a theorem: to the user's scenarios, to given values, and to what a solver can compute. */
 
-import { DefinitionError, ScenarioError } from '../common/errors.js';
-import { attempt } from '../engines/testing/proposals/attempt.js';
-import { literal } from '../language/ir/build.js';
-import { operation, symbolic } from '../language/ir/formula.js';
-import type { Expr } from '../language/ir/nodes.js';
-import { isLiteral } from '../language/ir/traverse.js';
-import type { DeclaredCase, ParameterRule, Theorem } from '../model/definitions/theorem.js';
-import { AXES } from '../model/problems/assumption.js';
-import { admissible } from '../model/simulation/cases/admissibility.js';
-import type { GivenValues } from '../model/simulation/cases/givenValues.js';
-import { auditScenario } from '../model/simulation/cases/validateScenario.js';
-import { resolveDeclaredCase } from '../model/simulation/setup/declaredCase.js';
-import { claimedHorizons, hypothesisOf } from '../model/simulation/setup/hypotheses.js';
+import { DefinitionError, ScenarioError } from '../common/errors.ts';
+import { attempt } from '../engines/testing/proposals/attempt.ts';
+import { literal } from '../language/ir/build.ts';
+import { operation, symbolic } from '../language/ir/formula.ts';
+import type { Expr } from '../language/ir/nodes.ts';
+import { isLiteral } from '../language/ir/traverse.ts';
+import type { DeclaredCase, ParameterRule, Theorem } from '../model/definitions/theorem.ts';
+import { AXES } from '../model/problems/assumption.ts';
+import { admissible } from '../model/simulation/cases/admissibility.ts';
+import type { GivenValues } from '../model/simulation/cases/givenValues.ts';
+import { auditScenario } from '../model/simulation/cases/validateScenario.ts';
+import { resolveDeclaredCase } from '../model/simulation/setup/declaredCase.ts';
+import { claimedHorizons, hypothesisOf } from '../model/simulation/setup/hypotheses.ts';
 import {
   expectScenariosFit,
   isTested,
   type Library,
   type LoadedTheorem,
   nameOf,
-} from '../model/simulation/setup/registry.js';
-import { theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.js';
-import { inEngineSymbols, parameterText } from '../model/simulation/text/describe.js';
+} from '../model/simulation/setup/registry.ts';
+import { theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.ts';
+import { inEngineSymbols, parameterText } from '../model/simulation/text/describe.ts';
 
 /**
  * Returns the theorem as `check` and `property` test it.

@@ -1,9 +1,9 @@
 /** The use case `new`: the path and the text of a starter file. */
 
-import { InstanceError } from '../common/errors.js';
-import { suggestKnown } from '../common/suggestions.js';
-import { EXAMPLES } from '../model/reader/fields/examples.js';
-import { formatTheoremFile } from '../model/reader/json.js';
+import { InstanceError } from '../common/errors.ts';
+import { suggestKnown } from '../common/suggestions.ts';
+import { EXAMPLES } from '../model/reader/fields/examples.ts';
+import { formatTheoremFile } from '../model/reader/json.ts';
 
 const KINDS = ['theorem', 'method', 'assumption', 'scenario'];
 

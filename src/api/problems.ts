@@ -1,15 +1,15 @@
 /** Objective functions with known constants, drawn from a scenario for property tests. */
 
-import { DefinitionError, InstanceError } from '../common/errors.js';
-import { type Oracles, oraclesOf } from '../engines/solvers/plainOracles.js';
-import type { Known, KnownAndInferred, ProblemAssumption } from '../language/check/knownNames.js';
-import type { Property, ScenarioName } from '../language/check/names.generated.js';
-import type { Theorem } from '../model/definitions/theorem.js';
-import { type Requirement, requirement, textsOf } from '../model/problems/assumption.js';
-import { sample } from '../model/problems/generators.js';
-import type { Problem } from '../model/problems/problem.js';
-import type { Scenario } from '../model/problems/scenario.js';
-import type { TheoremDefinition } from '../model/reader/theoremDefinition.js';
+import { DefinitionError, InstanceError } from '../common/errors.ts';
+import { type Oracles, oraclesOf } from '../engines/solvers/plainOracles.ts';
+import type { Known, KnownAndInferred, ProblemAssumption } from '../language/check/knownNames.ts';
+import type { Property, ScenarioName } from '../language/check/names.generated.ts';
+import type { Theorem } from '../model/definitions/theorem.ts';
+import { type Requirement, requirement, textsOf } from '../model/problems/assumption.ts';
+import { sample } from '../model/problems/generators.ts';
+import type { Problem } from '../model/problems/problem.ts';
+import type { Scenario } from '../model/problems/scenario.ts';
+import type { TheoremDefinition } from '../model/reader/theoremDefinition.ts';
 import {
   allFacts,
   candidates,
@@ -18,10 +18,10 @@ import {
   nameOf,
   requirementsOf,
   scenarioNamed,
-} from '../model/simulation/setup/registry.js';
-import type { NamedInstance } from '../model/simulation/setup/testCase.js';
-import { hash } from '../numerics/random.js';
-import { libraryWith, type TheoremId, type UserDefinitions, type UserProblem } from './handbook.js';
+} from '../model/simulation/setup/registry.ts';
+import type { NamedInstance } from '../model/simulation/setup/testCase.ts';
+import { hash } from '../numerics/random.ts';
+import { libraryWith, type TheoremId, type UserDefinitions, type UserProblem } from './handbook.ts';
 
 /** Identifies an objective function and its initial point, as `boundlab run --scenario NAME --instance JSON` does. */
 export type ProblemReference = Pick<NamedInstance, 'scenario' | 'instance'>;
@@ -53,7 +53,7 @@ export type ProblemSource<Name extends string = string, Assumed extends string =
   | Theorem
   | TheoremDefinition;
 
-export { entriesOf } from '../engines/solvers/userSolver.js';
+export { entriesOf } from '../engines/solvers/userSolver.ts';
 
 /** A scenario may reject an instance that has the right shape. */
 const ATTEMPTS = 100;

@@ -1,20 +1,20 @@
 /** The use case `prove`: checks or searches for a Lyapunov (potential) function proof for every k. */
 
-import { type Control, reporter } from '../common/control.js';
-import { InstanceError, UnsupportedError } from '../common/errors.js';
-import { failsRandomTests } from '../engines/check/check.js';
-import { leanFile, theoremText } from '../engines/proofs/lean/file.js';
-import { leanRestriction } from '../engines/proofs/lean/records.js';
-import { printProof, proofLatex } from '../engines/proofs/print/latex.js';
-import { proveClaim } from '../engines/proofs/prove.js';
-import type { FailureKind } from '../engines/proofs/search/search.js';
-import type { Proof } from '../model/definitions/proof.js';
-import { statementToJson } from '../model/reader/json.js';
-import { claimNumber } from '../model/simulation/cases/userTestCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.js';
-import { claimStatement } from '../model/simulation/text/describe.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
-import { PROOF_SCHEMA, type ProofFile } from './verify.js';
+import { type Control, reporter } from '../common/control.ts';
+import { InstanceError, UnsupportedError } from '../common/errors.ts';
+import { failsRandomTests } from '../engines/check/check.ts';
+import { leanFile, theoremText } from '../engines/proofs/lean/file.ts';
+import { leanRestriction } from '../engines/proofs/lean/records.ts';
+import { printProof, proofLatex } from '../engines/proofs/print/latex.ts';
+import { proveClaim } from '../engines/proofs/prove.ts';
+import type { FailureKind } from '../engines/proofs/search/search.ts';
+import type { Proof } from '../model/definitions/proof.ts';
+import { statementToJson } from '../model/reader/json.ts';
+import { claimNumber } from '../model/simulation/cases/userTestCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.ts';
+import { claimStatement } from '../model/simulation/text/describe.ts';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.ts';
+import { PROOF_SCHEMA, type ProofFile } from './verify.ts';
 
 const SCHEMA = 'boundlab/prove@3';
 

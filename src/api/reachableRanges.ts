@@ -6,28 +6,28 @@
  * is infinite until then, needs more than the default horizon of 40. A range that the author has given stays as it is.
  */
 
-import { attempt } from '../engines/testing/proposals/attempt.js';
-import { literal } from '../language/ir/build.js';
-import { evaluate, freeSymbols, operation } from '../language/ir/formula.js';
-import type { Expr } from '../language/ir/nodes.js';
-import { userName } from '../language/ir/symbols.js';
-import { conjuncts } from '../language/ir/traverse.js';
-import type { Claim } from '../model/definitions/claim.js';
-import { integerRange } from '../model/definitions/parameterRules.js';
-import type { Theorem } from '../model/definitions/theorem.js';
-import { DEFAULT_HORIZON } from '../model/reader/sorting/testRanges.js';
-import { theorem as readTheorem, specOf, writtenSpecOf } from '../model/reader/theorem.js';
-import { drawTestCase, NoTestCase, type ScenarioCombination } from '../model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../model/simulation/cases/scenarioCombinations.js';
-import { claimedHorizons } from '../model/simulation/setup/hypotheses.js';
-import type { LoadedTheorem } from '../model/simulation/setup/registry.js';
-import { floatScopeOf } from '../model/simulation/setup/symbolValues.js';
-import type { TestCase } from '../model/simulation/setup/testCase.js';
+import { attempt } from '../engines/testing/proposals/attempt.ts';
+import { literal } from '../language/ir/build.ts';
+import { evaluate, freeSymbols, operation } from '../language/ir/formula.ts';
+import type { Expr } from '../language/ir/nodes.ts';
+import { userName } from '../language/ir/symbols.ts';
+import { conjuncts } from '../language/ir/traverse.ts';
+import type { Claim } from '../model/definitions/claim.ts';
+import { integerRange } from '../model/definitions/parameterRules.ts';
+import type { Theorem } from '../model/definitions/theorem.ts';
+import { DEFAULT_HORIZON } from '../model/reader/sorting/testRanges.ts';
+import { theorem as readTheorem, specOf, writtenSpecOf } from '../model/reader/theorem.ts';
+import { drawTestCase, NoTestCase, type ScenarioCombination } from '../model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../model/simulation/cases/scenarioCombinations.ts';
+import { claimedHorizons } from '../model/simulation/setup/hypotheses.ts';
+import type { LoadedTheorem } from '../model/simulation/setup/registry.ts';
+import { floatScopeOf } from '../model/simulation/setup/symbolValues.ts';
+import type { TestCase } from '../model/simulation/setup/testCase.ts';
 import {
   measuredSymbols,
   type TheoremUnderTest,
   theoremUnderTest,
-} from '../model/simulation/setup/theoremUnderTest.js';
+} from '../model/simulation/setup/theoremUnderTest.ts';
 
 const FACTORS = [4, 16, 64, 256];
 /** Ranges suffice if this many of the draws are admissible. The test cases then come from several scenarios. */

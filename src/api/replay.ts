@@ -1,16 +1,16 @@
 /** The use case `replay`: recomputes one comparison in float64 and with 60 digits. */
 
-import { type Control, reporter } from '../common/control.js';
-import { type ReplayInputs, replayInputs } from '../engines/testing/confirm/counterexample.js';
-import { type Replay, replay as recompute } from '../engines/testing/stages/replay.js';
-import type { Counterexample } from '../engines/testing/verdict/verdict.js';
-import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { type Control, reporter } from '../common/control.ts';
+import { type ReplayInputs, replayInputs } from '../engines/testing/confirm/counterexample.ts';
+import { type Replay, replay as recompute } from '../engines/testing/stages/replay.ts';
+import type { Counterexample } from '../engines/testing/verdict/verdict.ts';
+import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.ts';
 import {
   type SamplingOptions,
   SIMULATION_OPTIONS,
   type TestCaseOptions,
   toSimulationOptions,
-} from './testCaseOptions.js';
+} from './testCaseOptions.ts';
 
 export type { ReplayInputs };
 

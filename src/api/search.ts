@@ -1,12 +1,12 @@
 /** The long adversarial search of `check --budget`, in independent rounds that threads or cluster nodes can share. */
 
-import { type Control, reporter } from '../common/control.js';
-import { type Exploration, explore } from '../engines/testing/search/explore.js';
-import { targets } from '../engines/testing/search/search.js';
-import { overall } from '../engines/testing/verdict/summary.js';
-import type { ClaimVerdict, Verdict } from '../engines/testing/verdict/verdict.js';
-import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
-import { withReachableRanges } from './reachableRanges.js';
+import { type Control, reporter } from '../common/control.ts';
+import { type Exploration, explore } from '../engines/testing/search/explore.ts';
+import { targets } from '../engines/testing/search/search.ts';
+import { overall } from '../engines/testing/verdict/summary.ts';
+import type { ClaimVerdict, Verdict } from '../engines/testing/verdict/verdict.ts';
+import { partsOf, resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.ts';
+import { withReachableRanges } from './reachableRanges.ts';
 
 /** The largest measured/bound that one round found. */
 export type SearchRound = Exploration;

@@ -4,8 +4,8 @@
  * remove an assumption. A variant that is not refuted has survived.
  */
 
-import type { Verdict } from '../engines/testing/verdict/verdict.js';
-import { type Standing, verdictStatus } from './verdictStatus.js';
+import type { Verdict } from '../engines/testing/verdict/verdict.ts';
+import { type Standing, verdictStatus } from './verdictStatus.ts';
 
 const KINDS = ['not as expected', 'inconclusive', 'mutant survived', 'not checked'] as const;
 

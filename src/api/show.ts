@@ -1,16 +1,16 @@
 /** The use case `show`: the statement of a theorem, with a few of its worst cases. */
 
-import { type Control, reporter } from '../common/control.js';
-import { mathText } from '../common/mathText.js';
-import { isQuestion } from '../engines/inference/unknown.js';
-import { previewWorstCases, type WorstCasePreview } from '../engines/pep/evidence.js';
-import { runLine } from '../engines/testing/confirm/counterexample.js';
-import type { Citation } from '../model/definitions/reference.js';
-import { type Tier, tierOf } from '../model/library/loadTheorem.js';
-import { theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.js';
-import { claimStatement, quantifierText } from '../model/simulation/text/describe.js';
-import { type Statement, statementOf } from '../model/simulation/text/statementData.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.js';
+import { type Control, reporter } from '../common/control.ts';
+import { mathText } from '../common/mathText.ts';
+import { isQuestion } from '../engines/inference/unknown.ts';
+import { previewWorstCases, type WorstCasePreview } from '../engines/pep/evidence.ts';
+import { runLine } from '../engines/testing/confirm/counterexample.ts';
+import type { Citation } from '../model/definitions/reference.ts';
+import { type Tier, tierOf } from '../model/library/loadTheorem.ts';
+import { theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.ts';
+import { claimStatement, quantifierText } from '../model/simulation/text/describe.ts';
+import { type Statement, statementOf } from '../model/simulation/text/statementData.ts';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from './handbook.ts';
 
 /** The result of {@link show}: a theorem's statement, assumptions and sources as plain data. */
 export interface TheoremDescription extends Omit<Statement, 'claims' | 'sources' | 'tightCases'>, WorstCasePreview {

@@ -1,9 +1,9 @@
 /** The stages of a check in report order, for front ends that must not load the handbook. */
 
-import type { StageOutcome } from '../engines/testing/verdict/verdict.js';
-import type { Stage } from '../model/definitions/theorem.js';
+import type { StageOutcome } from '../engines/testing/verdict/verdict.ts';
+import type { Stage } from '../model/definitions/theorem.ts';
 
-export { STAGES, type Stage } from '../model/definitions/theorem.js';
+export { STAGES, type Stage } from '../model/definitions/theorem.ts';
 
 const STAGE_NAMES: Readonly<Record<Stage, string>> = {
   validation: 'validation',

@@ -1,7 +1,7 @@
 /** The options with which `run` and `replay` select a test case. */
 
-import type { UserTestCase } from '../model/simulation/cases/userTestCase.js';
-import type { Level } from '../model/simulation/effort.js';
+import type { UserTestCase } from '../model/simulation/cases/userTestCase.ts';
+import type { Level } from '../model/simulation/effort.ts';
 
 export interface TestCaseOptions {
   /** `{ objective: { scenario, instance }, ... }`, or with `scenario` the instance of that scenario alone. */

@@ -1,16 +1,16 @@
 /** Reads a theorem from its source text as JSON, for every front end. */
 
-import { DefinitionError, formatValue } from '../common/errors.js';
-import type { MethodText } from '../model/definitions/method.js';
-import type { Theorem } from '../model/definitions/theorem.js';
-import { specFromJson, type TheoremJson, theoremFromJson } from '../model/reader/json.js';
-import { parseReading } from '../model/reader/parts/parseReading.js';
-import { undeclaredSymbols } from '../model/reader/symbols/standardSymbols.js';
-import type { LoadedTheorem } from '../model/simulation/setup/registry.js';
-import { resolveTheorem, type UserDefinitions } from './handbook.js';
-import { withClaim } from './theoremAt.js';
+import { DefinitionError, formatValue } from '../common/errors.ts';
+import type { MethodText } from '../model/definitions/method.ts';
+import type { Theorem } from '../model/definitions/theorem.ts';
+import { specFromJson, type TheoremJson, theoremFromJson } from '../model/reader/json.ts';
+import { parseReading } from '../model/reader/parts/parseReading.ts';
+import { undeclaredSymbols } from '../model/reader/symbols/standardSymbols.ts';
+import type { LoadedTheorem } from '../model/simulation/setup/registry.ts';
+import { resolveTheorem, type UserDefinitions } from './handbook.ts';
+import { withClaim } from './theoremAt.ts';
 
-export { BUILTIN_METHOD_NAMES, formatTheoremFile, type TheoremJson, theoremFromJson } from '../model/reader/json.js';
+export { BUILTIN_METHOD_NAMES, formatTheoremFile, type TheoremJson, theoremFromJson } from '../model/reader/json.ts';
 
 /** The id of a theorem that has neither a file nor a title. An id determines the random test cases. */
 export const UNTITLED_ID = 'my-bound';

@@ -1,7 +1,7 @@
 /** Decides how close a bound is to being attained, by one rule for the report of `check` and the matchers. */
 
-import { maxOf } from '../common/arrays.js';
-import type { Verdict } from '../engines/testing/verdict/verdict.js';
+import { maxOf } from '../common/arrays.ts';
+import type { Verdict } from '../engines/testing/verdict/verdict.ts';
 
 /** Returns whether a ratio measured/bound equals 1 up to a relative error of 1e-6. */
 export const isAttained = (ratio: number): boolean => Math.abs(ratio - 1) <= 1e-6;

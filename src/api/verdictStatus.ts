@@ -1,6 +1,6 @@
 /** Decides whether a verdict passes or fails a build. */
 
-import type { Verdict } from '../engines/testing/verdict/verdict.js';
+import type { Verdict } from '../engines/testing/verdict/verdict.ts';
 
 /** What a verdict means for a build: only 'as expected' passes. The other two differ in their exit status. */
 export type Standing = 'as expected' | 'wrong' | 'inconclusive';

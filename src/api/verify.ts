@@ -1,24 +1,24 @@
 /** The use case `verify`: checks a certificate or a proof file in exact arithmetic, without the solver. */
 
-import { type Control, reporter } from '../common/control.js';
-import { BoundlabError, InstanceError } from '../common/errors.js';
-import { extensionOf } from '../common/lazy.js';
-import { ownValue } from '../common/records.js';
-import { listOf, text } from '../common/validateFields.js';
-import type { BoundComparison } from '../engines/pep/certificate/bound.js';
-import { type Certificate, MalformedCertificate } from '../engines/pep/certificate/certificate.js';
-import { recheck } from '../engines/pep/certificate/recheck.js';
-import { checkClaim } from '../engines/proofs/prove.js';
-import { PHRASES } from '../language/print/phrases.js';
-import type { Proof } from '../model/definitions/proof.js';
-import type { Theorem } from '../model/definitions/theorem.js';
-import { readProof } from '../model/reader/fields/proofFields.js';
-import { type TheoremJson, theoremFromJson } from '../model/reader/json.js';
-import { equivalentReadings } from '../model/reader/theorem.js';
-import type { Library } from '../model/simulation/setup/registry.js';
-import { claimStatement } from '../model/simulation/text/describe.js';
-import { library as handbook, resolveTheorem, type UserDefinitions } from './handbook.js';
-import { validateOptions } from './optionFields.js';
+import { type Control, reporter } from '../common/control.ts';
+import { BoundlabError, InstanceError } from '../common/errors.ts';
+import { extensionOf } from '../common/lazy.ts';
+import { ownValue } from '../common/records.ts';
+import { listOf, text } from '../common/validateFields.ts';
+import type { BoundComparison } from '../engines/pep/certificate/bound.ts';
+import { type Certificate, MalformedCertificate } from '../engines/pep/certificate/certificate.ts';
+import { recheck } from '../engines/pep/certificate/recheck.ts';
+import { checkClaim } from '../engines/proofs/prove.ts';
+import { PHRASES } from '../language/print/phrases.ts';
+import type { Proof } from '../model/definitions/proof.ts';
+import type { Theorem } from '../model/definitions/theorem.ts';
+import { readProof } from '../model/reader/fields/proofFields.ts';
+import { type TheoremJson, theoremFromJson } from '../model/reader/json.ts';
+import { equivalentReadings } from '../model/reader/theorem.ts';
+import type { Library } from '../model/simulation/setup/registry.ts';
+import { claimStatement } from '../model/simulation/text/describe.ts';
+import { library as handbook, resolveTheorem, type UserDefinitions } from './handbook.ts';
+import { validateOptions } from './optionFields.ts';
 
 const SCHEMA = 'boundlab/verification@2';
 

@@ -1,11 +1,11 @@
 /** Builds the worst-case function of a step-size schedule from the schedule's formula. */
 
-import { againstSchedule } from '../../scenarios/index.js';
-import { parseFormula } from '../language/check/formula.js';
-import { compile } from '../language/ir/formula.js';
-import { tabulate } from '../model/library/computations/vectors.js';
-import type { ScenarioInstance } from '../model/problems/scenario.js';
-import { floatField } from '../numerics/spaces/float64.js';
+import { againstSchedule } from '../../scenarios/index.ts';
+import { parseFormula } from '../language/check/formula.ts';
+import { compile } from '../language/ir/formula.ts';
+import { tabulate } from '../model/library/computations/vectors.ts';
+import type { ScenarioInstance } from '../model/problems/scenario.ts';
+import { floatField } from '../numerics/spaces/float64.ts';
 
 /**
  * Returns the worst convex function for the last iterate of the subgradient method with a schedule, for G = D = 1.

@@ -1,11 +1,11 @@
 /** Sets up the process of the `boundlab` executable, and runs its command. */
 
 import module from 'node:module';
-import { setV8Flags } from '../api/node/jitFlags.js';
-import { FileError, systemReason } from '../common/fileError.js';
-import { main, reportError } from './program.js';
-import { exit, interceptExit } from './terminal/exit.js';
-import { EXIT } from './terminal/usage.js';
+import { setV8Flags } from '../api/node/jitFlags.ts';
+import { FileError, systemReason } from '../common/fileError.ts';
+import { main, reportError } from './program.ts';
+import { exit, interceptExit } from './terminal/exit.ts';
+import { EXIT } from './terminal/usage.ts';
 
 setV8Flags();
 // Node keeps the compiled code of the modules that are imported later.

@@ -1,11 +1,11 @@
 /** The program that writes dist/handbook.json if it is missing. The build deletes an index that is out of date. */
 
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { buildIndex } from '../api/catalog/buildIndex.js';
-import { setV8Flags } from '../api/node/jitFlags.js';
-import { BoundlabError } from '../common/errors.js';
-import { FileError } from '../common/fileError.js';
-import { INDEX_PATH, INDEX_WRITER } from './theorems/handbook.js';
+import { buildIndex } from '../api/catalog/buildIndex.ts';
+import { setV8Flags } from '../api/node/jitFlags.ts';
+import { BoundlabError } from '../common/errors.ts';
+import { FileError } from '../common/fileError.ts';
+import { INDEX_PATH, INDEX_WRITER } from './theorems/handbook.ts';
 
 function writeIndex(): void {
   if (process.stderr.isTTY) console.error('Indexing the handbook, once for this build.');

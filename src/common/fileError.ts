@@ -1,6 +1,6 @@
 /** Describes a file operation that has failed. */
 
-import { BoundlabError } from './errors.js';
+import { BoundlabError } from './errors.ts';
 
 /** A file or folder that can't be read or written. */
 export class FileError extends BoundlabError {}

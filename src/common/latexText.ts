@@ -1,6 +1,6 @@
 /** Converts plain text to LaTeX that pdfLaTeX compiles without further packages. */
 
-import { GREEK } from './greek.js';
+import { GREEK } from './greek.ts';
 
 const TEXT: Readonly<Record<string, string>> = {
   ...Object.fromEntries([...'#$%&_{}'].map((sign) => [sign, `\\${sign}`])),

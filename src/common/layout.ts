@@ -1,6 +1,6 @@
 /** Formats numbers and labeled rows for text reports: at most 100 columns and 6 significant digits. */
 
-import { maxOf } from './arrays.js';
+import { maxOf } from './arrays.ts';
 
 export const COLUMNS = 100;
 export const DIGITS = 6;

@@ -1,7 +1,7 @@
 /** Limits on sizes that a user can give, to be checked before any work. docs/reference/limits.md lists them. */
 
-import { InstanceError } from './errors.js';
-import { formatCount } from './layout.js';
+import { InstanceError } from './errors.ts';
+import { formatCount } from './layout.ts';
 
 /** Each name follows a number in a message. */
 const SIZE_LIMITS = {

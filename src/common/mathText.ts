@@ -1,5 +1,5 @@
 /** Converts the LaTeX in a sentence to Unicode text, for terminals, JSON and lists. */
-import { mathml } from './mathml.js';
+import { mathml } from './mathml.ts';
 
 const scriptTable = (plain: string, script: string): ReadonlyMap<string, string> =>
   new Map([...plain].map((character, i) => [character, [...script][i]]));

@@ -1,6 +1,6 @@
 /** Suggests corrections for mistyped names. */
 
-import { minOf } from './arrays.js';
+import { minOf } from './arrays.ts';
 
 /**
  * Splits a text into distinct names that were written without an operator: 'hk' into h and k, 'etaL' into eta and L.

@@ -1,6 +1,6 @@
 /** Refuses a LaTeX document as an input, since its prose decides what its theorems mean. */
 
-import { DefinitionError } from './errors.js';
+import { DefinitionError } from './errors.ts';
 
 const EXAMPLE = [
   "import { theorem } from 'boundlab';",

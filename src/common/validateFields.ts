@@ -1,7 +1,7 @@
 /** Validates the fields of the definitions that users write, such as theorems, methods and scenarios. */
 
-import { DefinitionError, formatValue } from './errors.js';
-import { didYouMean } from './suggestions.js';
+import { DefinitionError, formatValue } from './errors.ts';
+import { didYouMean } from './suggestions.ts';
 
 /** Validates a value. Returns undefined if it is valid, and otherwise a description of the expected value. */
 export type Check = ((value: unknown) => string | undefined) & {

@@ -1,7 +1,7 @@
 /** Converts SVG images to PNG with resvg, which is an optional dependency because it contains native code. */
 
 import { createRequire } from 'node:module';
-import { BoundlabError } from '../common/errors.js';
+import { BoundlabError } from '../common/errors.ts';
 
 /** Pixels of a PNG per CSS pixel. */
 const RESOLUTION = 2;

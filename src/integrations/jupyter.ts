@@ -1,8 +1,8 @@
 /** Sends outputs to the cell of a Jupyter notebook with Deno's kernel. */
 
-import type { Control } from '../common/control.js';
-import { BoundlabError } from '../common/errors.js';
-import { escaped } from '../common/escaped.js';
+import type { Control } from '../common/control.ts';
+import { BoundlabError } from '../common/errors.ts';
+import { escaped } from '../common/escaped.ts';
 
 /** The part of `Deno.jupyter` that is used here. A message is sent at once, also during a computation. */
 interface Kernel {

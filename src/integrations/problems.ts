@@ -1,7 +1,7 @@
 /** Problems as fast-check arbitraries. The types of the package's root must not need this file. */
 
 import * as fc from 'fast-check';
-import { library as handbook, libraryWith, type TheoremInput } from '../api/handbook.js';
+import { library as handbook, libraryWith, type TheoremInput } from '../api/handbook.ts';
 import {
   buildProblem,
   copyProblem,
@@ -10,21 +10,21 @@ import {
   type ProblemReference,
   type ProblemSource,
   resolveSource,
-} from '../api/problems.js';
+} from '../api/problems.ts';
 import {
   ifAdmissible,
   type TestProblemReference,
   type TestProblemsOptions,
   theoremProblems,
-} from '../api/solvers/testProblems.js';
-import { InstanceError } from '../common/errors.js';
-import { type Oracles, oraclesOf } from '../engines/solvers/plainOracles.js';
-import type { ConstantsIn } from '../language/check/knownNames.js';
-import type { Requirement } from '../model/problems/assumption.js';
-import { arbitraryOf } from '../model/problems/generators.js';
-import { TheoremDefinition } from '../model/reader/theoremDefinition.js';
-import { hardItems, withHardHalf } from '../model/simulation/cases/hardScenarios.js';
-import type { Library } from '../model/simulation/setup/registry.js';
+} from '../api/solvers/testProblems.ts';
+import { InstanceError } from '../common/errors.ts';
+import { type Oracles, oraclesOf } from '../engines/solvers/plainOracles.ts';
+import type { ConstantsIn } from '../language/check/knownNames.ts';
+import type { Requirement } from '../model/problems/assumption.ts';
+import { arbitraryOf } from '../model/problems/generators.ts';
+import { TheoremDefinition } from '../model/reader/theoremDefinition.ts';
+import { hardItems, withHardHalf } from '../model/simulation/cases/hardScenarios.ts';
+import type { Library } from '../model/simulation/setup/registry.ts';
 
 /** The compiler does not know the constants of a theorem or a scenario, so some of these may be missing. */
 type UsualConstant = 'L' | 'mu' | 'G' | 'D' | 'T';
@@ -97,9 +97,11 @@ interface ProblemFamily {
 class ProblemArbitrary extends fc.Arbitrary<GeneratedProblem> {
   /** Throws an {@link InstanceError} if it draws a problem that is not admissible. */
   private readonly descriptions: fc.Arbitrary<ProblemDescription>;
+  private readonly family: ProblemFamily;
 
-  constructor(private readonly family: ProblemFamily) {
+  constructor(family: ProblemFamily) {
     super();
+    this.family = family;
     const { library, scenarios } = family;
     const assumed = family.assumptions.map(({ fact }) => fact);
     const hard = hardItems(library, assumed, scenarios, (name) => [library.scenarios[name]]);

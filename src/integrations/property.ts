@@ -1,31 +1,31 @@
 /** Theorems as fast-check properties. The types of the package's root must not need this file. */
 
 import * as fc from 'fast-check';
-import { check } from '../api/check.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../api/handbook.js';
-import { narrowTests } from '../api/narrowTests.js';
-import { withReachableRanges } from '../api/reachableRanges.js';
-import { findDeparture } from '../api/solvers/departure.js';
-import { originalOf } from '../api/theoremAt.js';
-import type { CheckResult } from '../api/verdictStatus.js';
-import { InstanceError } from '../common/errors.js';
-import { joinSections } from '../common/layout.js';
-import { type DrawResult, drawnEntry, testDraw } from '../engines/check/testDraw.js';
-import { buildCounterexample } from '../engines/testing/confirm/counterexample.js';
-import type { Counterexample } from '../engines/testing/verdict/verdict.js';
-import type { Claim } from '../model/definitions/claim.js';
-import { ClaimTestCases, firstDraw } from '../model/simulation/cases/claimTestCases.js';
-import { extremalPopulations } from '../model/simulation/cases/extremalPopulations.js';
-import { NoTestCase } from '../model/simulation/cases/generateTestCase.js';
-import { caseEntries } from '../model/simulation/cases/testCasePool.js';
-import { takeUncompared } from '../model/simulation/compare/uncompared.js';
-import type { LoadedTheorem } from '../model/simulation/setup/registry.js';
-import type { TestCase } from '../model/simulation/setup/testCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.js';
-import { claimStatement } from '../model/simulation/text/describe.js';
-import { counterexampleLines } from '../output/format/counterexample.js';
-import { caveats } from '../output/format/evidence.js';
-import { departureSections, explainSolver } from '../output/format/iterate.js';
+import { check } from '../api/check.ts';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../api/handbook.ts';
+import { narrowTests } from '../api/narrowTests.ts';
+import { withReachableRanges } from '../api/reachableRanges.ts';
+import { findDeparture } from '../api/solvers/departure.ts';
+import { originalOf } from '../api/theoremAt.ts';
+import type { CheckResult } from '../api/verdictStatus.ts';
+import { InstanceError } from '../common/errors.ts';
+import { joinSections } from '../common/layout.ts';
+import { type DrawResult, drawnEntry, testDraw } from '../engines/check/testDraw.ts';
+import { buildCounterexample } from '../engines/testing/confirm/counterexample.ts';
+import type { Counterexample } from '../engines/testing/verdict/verdict.ts';
+import type { Claim } from '../model/definitions/claim.ts';
+import { ClaimTestCases, firstDraw } from '../model/simulation/cases/claimTestCases.ts';
+import { extremalPopulations } from '../model/simulation/cases/extremalPopulations.ts';
+import { NoTestCase } from '../model/simulation/cases/generateTestCase.ts';
+import { caseEntries } from '../model/simulation/cases/testCasePool.ts';
+import { takeUncompared } from '../model/simulation/compare/uncompared.ts';
+import type { LoadedTheorem } from '../model/simulation/setup/registry.ts';
+import type { TestCase } from '../model/simulation/setup/testCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../model/simulation/setup/theoremUnderTest.ts';
+import { claimStatement } from '../model/simulation/text/describe.ts';
+import { counterexampleLines } from '../output/format/counterexample.ts';
+import { caveats } from '../output/format/evidence.ts';
+import { departureSections, explainSolver } from '../output/format/iterate.ts';
 
 /** The options of {@link property}. */
 export interface PropertyOptions extends UserDefinitions {
@@ -98,12 +98,15 @@ function drawsOf(underTest: TheoremUnderTest, claims: readonly Claim[]): ClaimTe
 class Subject {
   private result?: CheckResult;
   private readonly warned = new Set<string>();
+  private readonly loaded: LoadedTheorem;
+  readonly underTest: TheoremUnderTest;
+  readonly seed: number;
 
-  constructor(
-    private readonly loaded: LoadedTheorem,
-    readonly underTest: TheoremUnderTest,
-    readonly seed: number,
-  ) {}
+  constructor(loaded: LoadedTheorem, underTest: TheoremUnderTest, seed: number) {
+    this.loaded = loaded;
+    this.underTest = underTest;
+    this.seed = seed;
+  }
 
   /** The result of `check`. The mutants and ablations of the handbook say nothing about the user's work. */
   get verdict(): CheckResult {
@@ -166,11 +169,10 @@ class TheoremProperty implements Property {
   private counts = { decided: 0, discarded: 0 };
   private phase: Phase = 'drawing';
   private hasWarned = false;
+  private readonly subject: Subject;
 
-  constructor(
-    private readonly subject: Subject,
-    arbitrary: ClaimTestCases,
-  ) {
+  constructor(subject: Subject, arbitrary: ClaimTestCases) {
+    this.subject = subject;
     const { underTest, seed } = subject;
     const examples = [...caseEntries(underTest, underTest.theorem.tight), ...extremalPopulations(underTest, seed)];
     this.examples = examples.map(({ testCase }) => testCase);

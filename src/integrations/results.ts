@@ -3,15 +3,15 @@
  * notebook.
  */
 
-import type { Curves } from '../api/experiments/curves.js';
-import { measureRates, type ReproduceOptions } from '../api/experiments/reproduce.js';
-import { type RunOptions, runMethods } from '../api/experiments/run.js';
-import type { Control } from '../common/control.js';
-import type { TableWithIterates } from '../engines/reproduce/result/resultTable.js';
-import { resultsText } from '../output/format/results.js';
-import type { Figure } from '../output/plots/figure.js';
-import { resultsFigure } from '../output/plots/results.js';
-import { INSPECT, withProgressBar } from './jupyter.js';
+import type { Curves } from '../api/experiments/curves.ts';
+import { measureRates, type ReproduceOptions } from '../api/experiments/reproduce.ts';
+import { type RunOptions, runMethods } from '../api/experiments/run.ts';
+import type { Control } from '../common/control.ts';
+import type { TableWithIterates } from '../engines/reproduce/result/resultTable.ts';
+import { resultsText } from '../output/format/results.ts';
+import type { Figure } from '../output/plots/figure.ts';
+import { resultsFigure } from '../output/plots/results.ts';
+import { INSPECT, withProgressBar } from './jupyter.ts';
 
 /** The result of {@link run} and {@link reproduce}: one table and one figure. */
 export interface Results extends TableWithIterates {

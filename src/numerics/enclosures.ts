@@ -12,11 +12,11 @@
  * Exponents that differ by less than 1e-12 count as equal, such as 4/3 and 1 + 1/3.
  */
 
-import { countWork } from '../common/work.js';
-import type { Arithmetic } from './arithmetic.js';
-import * as D from './exact/dyadic.js';
-import * as Q from './exact/rational.js';
-import * as R from './ranges.js';
+import { countWork } from '../common/work.ts';
+import type { Arithmetic } from './arithmetic.ts';
+import * as D from './exact/dyadic.ts';
+import * as Q from './exact/rational.ts';
+import * as R from './ranges.ts';
 
 /** A range stands for an unknown function of s and t with values in it. */
 type Coefficient = D.Dyadic | R.Range;
@@ -114,9 +114,12 @@ export class Enclosures implements Arithmetic<Enclosure> {
   readonly pi = single(R.around(Math.PI));
   /** Whether some function had no term that leads in both variables, like s + t. Its bounds are then poor. */
   lacksLeadingTerm = false;
+  private readonly isLarge: readonly boolean[];
 
   /** @param isLarge - Whether each of s and t ranges over [1, ∞). */
-  constructor(private readonly isLarge: readonly boolean[]) {}
+  constructor(isLarge: readonly boolean[]) {
+    this.isLarge = isLarge;
+  }
 
   readonly of = of;
   readonly add = add;

@@ -1,6 +1,6 @@
 /** Elementary functions in binary fixed point: the integer n stands for n/2^bits. */
 
-import { pow } from './pow.js';
+import { pow } from './pow.ts';
 
 /** A series is summed at x/2^HALVINGS, where it converges quickly. */
 const HALVINGS = 10n;
@@ -9,8 +9,10 @@ const GUESS_BITS = 60;
 
 export class FixedPoint {
   readonly one: bigint;
+  private readonly bits: bigint;
 
-  constructor(private readonly bits: bigint) {
+  constructor(bits: bigint) {
+    this.bits = bits;
     this.one = 1n << bits;
   }
 

@@ -2,8 +2,8 @@
  * Gram matrices, and bounds on their eigenvalues that include rounding errors. Scenarios compute L and mu with these.
  */
 
-import { hypotOf } from '../common/arrays.js';
-import { largestEigenvalue, smallestEigenvalue } from './spectrum.js';
+import { hypotOf } from '../common/arrays.ts';
+import { largestEigenvalue, smallestEigenvalue } from './spectrum.ts';
 
 type Rows = readonly (readonly number[])[];
 

@@ -6,9 +6,9 @@
  * @see Moore, Kearfott and Cloud (2009), Introduction to Interval Analysis.
  */
 import { Decimal } from 'decimal.js';
-import { type Arithmetic, decimals } from './arithmetic.js';
-import * as Q from './exact/rational.js';
-import { pow } from './pow.js';
+import { type Arithmetic, decimals } from './arithmetic.ts';
+import * as Q from './exact/rational.ts';
+import { pow } from './pow.ts';
 
 /** Both ends are NaN if nothing is known, as after an overflow or a division by an interval that contains 0. */
 export interface Interval {

@@ -1,6 +1,6 @@
 /** The exact distribution of the Kolmogorov-Smirnov statistic. */
 
-import { pow } from './pow.js';
+import { pow } from './pow.ts';
 
 /**
  * Computes `P(D_n < t)` for the Kolmogorov-Smirnov statistic of n samples. The absolute error is about 1e-13 for n up

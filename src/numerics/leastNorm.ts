@@ -1,8 +1,8 @@
 /** The minimum-norm solution of a least-squares problem. */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
-import { maxOf } from '../common/arrays.js';
-import { dot } from './dot.js';
+import { maxOf } from '../common/arrays.ts';
+import { dot } from './dot.ts';
 
 /**
  * Returns the x of smallest norm that minimizes |A x - b|. It uses the eigenvalues of the smaller of A A' and A' A,

@@ -1,10 +1,10 @@
 /** Divides the links of a graph into matchings, chooses how often each is used, and draws them. */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
-import { hypotOf, maxOf, minOf } from '../common/arrays.js';
-import { memoizeByText } from '../common/lazy.js';
-import type { Stream } from './random.js';
-import type { Scalar, Scalars } from './spaces/space.js';
+import { hypotOf, maxOf, minOf } from '../common/arrays.ts';
+import { memoizeByText } from '../common/lazy.ts';
+import type { Stream } from './random.ts';
+import type { Scalar, Scalars } from './spaces/space.ts';
 
 type Weights = readonly (readonly number[])[];
 

@@ -6,7 +6,7 @@
  * in "tail" is the rounding error of the number without that ending.
  */
 
-import { productError, sumError } from './compensated.js';
+import { productError, sumError } from './compensated.ts';
 
 const TABLE_SIZE = 256;
 

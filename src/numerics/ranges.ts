@@ -3,8 +3,8 @@
  * exactly 0 stays 0.
  */
 
-import { maxOf, minOf } from '../common/arrays.js';
-import { pow } from './pow.js';
+import { maxOf, minOf } from '../common/arrays.ts';
+import { pow } from './pow.ts';
 
 export type Range = readonly [low: number, high: number];
 

@@ -1,6 +1,6 @@
 /** Summary statistics of a sample: its moments, and an estimate of how heavy its tail is. */
 
-import { pow } from './pow.js';
+import { pow } from './pow.ts';
 
 export interface Moments {
   readonly n: number;

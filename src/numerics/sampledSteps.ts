@@ -5,9 +5,9 @@
  * has compiled, and that reads its arguments from a "block" in this memory.
  */
 
-import type { Arena } from './arena.js';
-import type { Stream } from './random.js';
-import { sampledSteps } from './simd.wasm.js';
+import type { Arena } from './arena.ts';
+import type { Stream } from './random.ts';
+import { sampledSteps } from './simd.wasm.ts';
 
 /** Functions weight_i*link(<row_i, x> - offset_i), whose gradients are multiples of their rows. */
 export interface SampledRows {
@@ -40,12 +40,11 @@ const BATCH = 128;
 export class SampledSteps {
   private readonly batch: (...args: number[]) => void;
   private slope: SampledRows['slope'];
+  private readonly arena: Arena;
 
   /** @param update - The compiled update of the method, which works on the memory of `arena`. */
-  constructor(
-    private readonly arena: Arena,
-    update: (block: number, length: number) => void,
-  ) {
+  constructor(arena: Arena, update: (block: number, length: number) => void) {
+    this.arena = arena;
     const exports = arena.instantiate(sampledSteps, { update, slope: (t: number) => this.slope!(t) });
     this.batch = exports.run;
   }

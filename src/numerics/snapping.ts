@@ -1,6 +1,6 @@
 /** A high-precision arithmetic that treats rounding errors as zero wherever they would be amplified. */
 import type { Decimal } from 'decimal.js';
-import { type Arithmetic, decimals } from './arithmetic.js';
+import { type Arithmetic, decimals } from './arithmetic.ts';
 
 /**
  * Creates an arithmetic that trusts two thirds of its digits. A result is a residue if all trusted digits canceled in

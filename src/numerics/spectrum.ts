@@ -1,9 +1,9 @@
 /** Eigenvalues of small float64 matrices, and the convergence rates of linear iterations. */
 
 import { EigenvalueDecomposition } from 'ml-matrix';
-import { maxOf } from '../common/arrays.js';
-import { dot } from './dot.js';
-import { pow } from './pow.js';
+import { maxOf } from '../common/arrays.ts';
+import { dot } from './dot.ts';
+import { pow } from './pow.ts';
 
 type Rows = readonly (readonly number[])[];
 

@@ -7,7 +7,7 @@
  * @see Vignes (1993), A stochastic arithmetic for reliable scientific computation.
  */
 import type { Decimal } from 'decimal.js';
-import { type Arithmetic, decimals } from './arithmetic.js';
+import { type Arithmetic, decimals } from './arithmetic.ts';
 
 /** A rounded result may end in a few zeros by chance. One with more is taken to be exact. */
 const TRAILING_ZEROS = 12;

@@ -1,6 +1,6 @@
 /** Creates the memories and the instances of our WebAssembly modules. */
 
-import { BoundlabError } from '../common/errors.js';
+import { BoundlabError } from '../common/errors.ts';
 
 export interface Memory {
   readonly buffer: ArrayBuffer;

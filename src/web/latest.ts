@@ -2,8 +2,11 @@
 export class Latest<T> {
   private busy = false;
   private waiting: { readonly item: T } | undefined;
+  private readonly send: (item: T) => void;
 
-  constructor(private readonly send: (item: T) => void) {}
+  constructor(send: (item: T) => void) {
+    this.send = send;
+  }
 
   offer(item: T): void {
     if (this.busy) this.waiting = { item };

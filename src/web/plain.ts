@@ -1,7 +1,7 @@
 /** Renders theorems as static HTML for readers without JavaScript, search engines and link previews. */
 
-import { escaped } from '../common/escaped.js';
-import type { ReportData, StatementEntry, TheoremEntry, TheoremSummary } from './data/data.js';
+import { escaped } from '../common/escaped.ts';
+import type { ReportData, StatementEntry, TheoremEntry, TheoremSummary } from './data/data.ts';
 
 const TRUTH: Readonly<Partial<Record<TheoremSummary['state'], string>>> = {
   holds: 'No counterexample found.',

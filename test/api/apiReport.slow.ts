@@ -1,7 +1,7 @@
 /** Compares the promised API with the committed report, so that a change shows in review, and tests all docstrings. */
 import ts from 'typescript';
 import { expect, it } from 'vitest';
-import { formulasIn, read } from '../docs/pages.js';
+import { formulasIn, read } from '../docs/pages.ts';
 import {
   checker,
   ENTRY_POINTS,
@@ -10,7 +10,7 @@ import {
   isExperimental,
   isPromised,
   PROMISED_VALUES,
-} from './publicApi.js';
+} from './publicApi.ts';
 
 const IN_PROMISE = new Set(formulasIn(read('docs/reference/promise.md')));
 

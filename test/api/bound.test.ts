@@ -1,9 +1,9 @@
 /** Tests the evaluation of a bound without a run. */
 
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
-import { bound, InstanceError, theorem } from '../../src/index.js';
-import { series } from '../support/series.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.ts';
+import { bound, InstanceError, theorem } from '../../src/index.ts';
+import { series } from '../support/series.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 const smooth = ['convex', 'smooth(L)', 'minimizer'] as const;

@@ -2,8 +2,8 @@
 
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { loadTheorem, Problem, type ReproduceOptions, reproduce, run, theorem } from '../../src/index.js';
-import type { Results } from '../../src/integrations/results.js';
+import { loadTheorem, Problem, type ReproduceOptions, reproduce, run, theorem } from '../../src/index.ts';
+import type { Results } from '../../src/integrations/results.ts';
 
 const NESTEROV = 'momentum/nesterov-strongly-convex';
 

@@ -1,10 +1,10 @@
 /** Tests the options, progress reports and further search of the use case `check`. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../src/api/check.js';
-import { replay } from '../../src/api/replay.js';
-import { addSearchRounds, bestRound, searchRound } from '../../src/api/search.js';
-import { theorem } from '../../src/model/reader/theorem.js';
+import { check } from '../../src/api/check.ts';
+import { replay } from '../../src/api/replay.ts';
+import { addSearchRounds, bestRound, searchRound } from '../../src/api/search.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
 
 const withBound = (bound: string) => theorem({ parameters: { a: '[0, 1]' }, claim: `a*(1 - a) <= ${bound}` });
 

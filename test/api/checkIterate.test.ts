@@ -1,8 +1,8 @@
 /** Tests the comparison of a solver's own iterate with a bound. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { checkIterate, Problem, testProblems, theorem } from '../../src/index.js';
-import { runDetails } from '../support/runDetails.js';
+import { checkIterate, Problem, testProblems, theorem } from '../../src/index.ts';
+import { runDetails } from '../support/runDetails.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 // Gradient descent attains the bound 1/14 on this function at x_3 = 4/7 (Drori and Teboulle, 2014).

@@ -1,6 +1,6 @@
 /** Tests the progress reports of `check`. */
 import { expect, it } from 'vitest';
-import { check, theorem } from '../../src/index.js';
+import { check, theorem } from '../../src/index.ts';
 
 it('names the claim in each report, if the claims are checked in turn', () => {
   const descent = theorem({

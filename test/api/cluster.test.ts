@@ -1,8 +1,8 @@
 /** Tests how work is divided into shards, and how the results of shards are merged. */
 import { describe, expect, it } from 'vitest';
-import { expectComplete, mergeResults, planShards, shardCommand } from '../../src/api/cluster.js';
-import { type SeedProblem, summarizeSeeds } from '../../src/api/seeds.js';
-import { listTasks, selectShard } from '../../src/api/tasks.js';
+import { expectComplete, mergeResults, planShards, shardCommand } from '../../src/api/cluster.ts';
+import { type SeedProblem, summarizeSeeds } from '../../src/api/seeds.ts';
+import { listTasks, selectShard } from '../../src/api/tasks.ts';
 
 const defaults = { level: 'default', seed: 1 } as const;
 const plan = { ...defaults, seeds: 3, theorems: ['a/x', 'a/y'] };

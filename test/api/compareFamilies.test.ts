@@ -1,10 +1,10 @@
 /** Plants bugs in solvers of each family, and tests that `toMatchIterates` finds them and passes the correct ones. */
 import { Matrix, solve } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { compareIterates } from '../../src/api/solvers/compareIterates.js';
-import type { Solver, SolverProblem } from '../../src/index.js';
-import { explainMatch } from '../../src/output/format/iterate.js';
-import '../../src/vitest.js';
+import { compareIterates } from '../../src/api/solvers/compareIterates.ts';
+import type { Solver, SolverProblem } from '../../src/index.ts';
+import { explainMatch } from '../../src/output/format/iterate.ts';
+import '../../src/vitest.ts';
 
 type Vector = number[];
 type Step = (x: Vector, k: number) => Vector;

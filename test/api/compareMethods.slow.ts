@@ -1,8 +1,8 @@
 /** Tests problems with their noise, and the comparison of methods on them. */
 import { describe, expect, it } from 'vitest';
-import { check, type Loss, loadTheorem, Problem, type Results, reproduce, run } from '../../src/index.js';
-import { resultsMarkdown } from '../../src/output/format/results.js';
-import { resultsFigure } from '../../src/output/plots/results.js';
+import { check, type Loss, loadTheorem, Problem, type Results, reproduce, run } from '../../src/index.ts';
+import { resultsMarkdown } from '../../src/output/format/results.ts';
+import { resultsFigure } from '../../src/output/plots/results.ts';
 
 const gd = loadTheorem('gd/convex-last-iterate-exact');
 const sgd = loadTheorem('sgd/nonconvex-fixed-step');

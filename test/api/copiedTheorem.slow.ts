@@ -4,11 +4,11 @@ import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { problems } from '../../src/fast-check.js';
-import { check, loadTheorem, Problem, run, worstCase } from '../../src/index.js';
-import '../../src/vitest.js';
-import copy from '../../theorems/gd/pl-linear.js';
-import { boundlab, emptyFolder } from '../cli/boundlab.js';
+import { problems } from '../../src/fast-check.ts';
+import { check, loadTheorem, Problem, run, worstCase } from '../../src/index.ts';
+import '../../src/vitest.ts';
+import copy from '../../theorems/gd/pl-linear.ts';
+import { boundlab, emptyFolder } from '../cli/boundlab.ts';
 
 it('is taken by the functions of the library', async () => {
   const on = Problem.fromScenario('strongly-convex/quadratic');

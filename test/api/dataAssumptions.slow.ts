@@ -1,11 +1,11 @@
 /** Audits the assumptions that a problem from data declares, and runs the theorems that need them. */
 import { describe, expect, it } from 'vitest';
-import { loadDataset } from '../../scenarios/data/shared/tables.js';
-import type { DataProblemOptions } from '../../src/api/problem/problem.js';
-import { buildPart, type ProblemParts } from '../../src/engines/reproduce/problem/parts.js';
-import { Problem, run } from '../../src/index.js';
-import type { Problem as BuiltProblem } from '../../src/model/problems/problem.js';
-import { auditScenario } from '../../src/model/simulation/cases/validateScenario.js';
+import { loadDataset } from '../../scenarios/data/shared/tables.ts';
+import type { DataProblemOptions } from '../../src/api/problem/problem.ts';
+import { buildPart, type ProblemParts } from '../../src/engines/reproduce/problem/parts.ts';
+import { Problem, run } from '../../src/index.ts';
+import type { Problem as BuiltProblem } from '../../src/model/problems/problem.ts';
+import { auditScenario } from '../../src/model/simulation/cases/validateScenario.ts';
 
 const { rows, targets } = loadDataset('wages', 'classification', 60, 3);
 const withZeros = rows.map((row) => [...row, 0]);

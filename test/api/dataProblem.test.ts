@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { buildPart } from '../../src/engines/reproduce/problem/parts.js';
-import { loadMethod, Problem, run } from '../../src/index.js';
-import type { Problem as BuiltProblem, Noise } from '../../src/model/problems/problem.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { stream } from '../../src/numerics/random.js';
+import { buildPart } from '../../src/engines/reproduce/problem/parts.ts';
+import { loadMethod, Problem, run } from '../../src/index.ts';
+import type { Problem as BuiltProblem, Noise } from '../../src/model/problems/problem.ts';
+import { plainKernels } from '../../src/numerics/kernels.ts';
+import { stream } from '../../src/numerics/random.ts';
 
 describe('Problem.fromData', () => {
   const options = { loss: 'logistic', ridge: 0.5 } as const;

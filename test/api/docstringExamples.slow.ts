@@ -9,9 +9,9 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
-import { emptyFolder } from '../cli/boundlab.js';
-import { oneIn } from '../support/tiers.js';
-import { ENTRY_POINTS, examplesOf, options, pathOf, program } from './publicApi.js';
+import { emptyFolder } from '../cli/boundlab.ts';
+import { oneIn } from '../support/tiers.ts';
+import { ENTRY_POINTS, examplesOf, options, pathOf, program } from './publicApi.ts';
 
 /** These examples need PyTorch or a Jupyter kernel, so they are only type-checked. */
 const NOT_RUN = ['boundlab/external', 'boundlab/notebook'];
@@ -73,7 +73,7 @@ const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
 const runnable = examples.filter(({ entry }) => !NOT_RUN.includes(entry));
 
 it.each(oneIn(4, runnable, ({ name }) => name))('runs the example of $name', async ({ code, imports }) => {
-  await import('../../src/vitest.js');
+  await import('../../src/vitest.ts');
   const folder = emptyFolder();
   const scope = {
     fc,

@@ -1,9 +1,9 @@
 /** `toMatchIterates` passes only what it has exercised, and says what it has not. */
 import { describe, expect, it } from 'vitest';
-import { compareIterates, isMatch } from '../../src/api/solvers/compareIterates.js';
-import { method, type Solver, theorem } from '../../src/index.js';
-import { explainMatch, matchCaveats } from '../../src/output/format/iterate.js';
-import { beforeStep, descent, FORMS, lastOnly, minus, nesterov, stopping } from '../support/solvers.js';
+import { compareIterates, isMatch } from '../../src/api/solvers/compareIterates.ts';
+import { method, type Solver, theorem } from '../../src/index.ts';
+import { explainMatch, matchCaveats } from '../../src/output/format/iterate.ts';
+import { beforeStep, descent, FORMS, lastOnly, minus, nesterov, stopping } from '../support/solvers.ts';
 
 const DECAYING = 'x+ = x - eta*0.1^floor(k/P)*g(x)';
 

@@ -3,7 +3,7 @@
  * a later run.
  */
 import { expect, it } from 'vitest';
-import { DefinitionError } from '../../src/common/errors.js';
+import { DefinitionError } from '../../src/common/errors.ts';
 import {
   boxSet,
   diagonalQuadratic,
@@ -21,10 +21,10 @@ import {
   shifted,
   square,
   sumObjective,
-} from '../../src/functions.js';
-import { rows } from '../../src/math.js';
-import { sample } from '../../src/model/problems/generators.js';
-import { stream } from '../../src/numerics/random.js';
+} from '../../src/functions.ts';
+import { rows } from '../../src/math.ts';
+import { sample } from '../../src/model/problems/generators.ts';
+import { stream } from '../../src/numerics/random.ts';
 
 const line = diagonalQuadratic([1]);
 const plane = diagonalQuadratic([1, 2]);

@@ -1,9 +1,9 @@
 /** Tests that `run` and `replay` accept every instance that satisfies the hypotheses, also outside the test ranges. */
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
-import { replay } from '../../src/api/replay.js';
-import { InstanceError } from '../../src/common/errors.js';
-import { theorem } from '../../src/model/reader/theorem.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.ts';
+import { replay } from '../../src/api/replay.ts';
+import { InstanceError } from '../../src/common/errors.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
 
 describe('a theorem about data', () => {
   const norms = theorem({

@@ -1,8 +1,8 @@
 /** Tests that sizes beyond the limits of docs/reference/limits.md are refused before the work. */
 import { expect, it } from 'vitest';
-import { listTasks } from '../../src/api/tasks.js';
-import { expectWorkers } from '../../src/cli/arguments/defaultWorkers.js';
-import { loadMethod, Problem, run, theorem } from '../../src/index.js';
+import { listTasks } from '../../src/api/tasks.ts';
+import { expectWorkers } from '../../src/cli/arguments/defaultWorkers.ts';
+import { loadMethod, Problem, run, theorem } from '../../src/index.ts';
 
 const sgd = () => loadMethod('stochasticGradientDescent').at({ eta: 0.1 });
 const sampled = { loss: 'squared', ridge: 1, noise: { batch: 1 } } as const;

@@ -1,11 +1,11 @@
 /** Tests theorems, solvers and problems whose iterate is a matrix. */
 import { describe, expect, it } from 'vitest';
-import { compareIterates } from '../../src/api/solvers/compareIterates.js';
-import { check, explainVerdict, loadMethod, Problem, run, type Solver, theorem } from '../../src/index.js';
-import { muon } from '../../src/model/library/methods/muon.js';
-import { typesetTheorem } from '../../src/output/statement/typesetTheorem.js';
-import { library } from '../support/library.js';
-import { roundTripChanges } from '../support/roundTrip.js';
+import { compareIterates } from '../../src/api/solvers/compareIterates.ts';
+import { check, explainVerdict, loadMethod, Problem, run, type Solver, theorem } from '../../src/index.ts';
+import { muon } from '../../src/model/library/methods/muon.ts';
+import { typesetTheorem } from '../../src/output/statement/typesetTheorem.ts';
+import { library } from '../support/library.ts';
+import { roundTripChanges } from '../support/roundTrip.ts';
 
 const SHAPE = 'W_0 ∈ ℝ^(m x n)';
 const SPECTRAL = '|∇f(X) - ∇f(Y)|_* <= L*|X - Y|_op';

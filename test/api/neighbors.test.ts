@@ -1,10 +1,10 @@
 /** Tests that a cell leads to what its user meant: a cell with a bound, the usual parameters, or a row by its name. */
 
 import { expect, it } from 'vitest';
-import { findCell, isCellName, nameCell } from '../../src/api/experiments/cells.js';
-import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
-import { listRates, selectRows, surveyRows } from '../../src/api/survey/rows.js';
-import { Problem, run } from '../../src/index.js';
+import { findCell, isCellName, nameCell } from '../../src/api/experiments/cells.ts';
+import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.ts';
+import { listRates, selectRows, surveyRows } from '../../src/api/survey/rows.ts';
+import { Problem, run } from '../../src/index.ts';
 
 const features = Array.from({ length: 20 }, (_, i) => [1, 2, 3].map((j) => Math.sin(i * j * j + j) / j));
 const labels = features.map((_, i) => i % 2);

@@ -1,12 +1,12 @@
 /** Tests the network on a user's data. network_reference.py computes the reference values with NumPy. */
 
 import { expect, it } from 'vitest';
-import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
-import { buildPart } from '../../src/engines/reproduce/problem/parts.js';
-import { type DataProblemOptions, loadTheorem, type Noise, Problem, reproduce, run } from '../../src/index.js';
-import type { ProblemWithFacts } from '../../src/internal.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { expectClose } from '../support/expectClose.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.ts';
+import { buildPart } from '../../src/engines/reproduce/problem/parts.ts';
+import { type DataProblemOptions, loadTheorem, type Noise, Problem, reproduce, run } from '../../src/index.ts';
+import type { ProblemWithFacts } from '../../src/internal.ts';
+import { plainKernels } from '../../src/numerics/kernels.ts';
+import { expectClose } from '../support/expectClose.ts';
 import reference from './networkReference.json' with { type: 'json' };
 
 const NETWORK = { loss: 'logistic', model: 'mlp' } as const;

@@ -3,7 +3,7 @@
  * them.
  */
 import { describe, expect, it } from 'vitest';
-import { type Loss, loadMethod, loadTheorem, method, Problem, type Results, reproduce, run } from '../../src/index.js';
+import { type Loss, loadMethod, loadTheorem, method, Problem, type Results, reproduce, run } from '../../src/index.ts';
 
 type Vector = number[];
 

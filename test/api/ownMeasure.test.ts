@@ -2,7 +2,7 @@
  * Tests the iterates of `run`, measures that are functions, several problems in one result, and the labels of figures.
  */
 import { describe, expect, it, vi } from 'vitest';
-import { loadTheorem, method, Problem, reproduce, run } from '../../src/index.js';
+import { loadTheorem, method, Problem, reproduce, run } from '../../src/index.ts';
 
 const parabola = (start: number, options = {}) =>
   Problem.fromFunction(([x]) => [(x * x) / 2, [x]], { start: [start], ...options });

@@ -1,10 +1,10 @@
 /** Tests that `prove` compares a proof with the random tests, and that its LaTeX states what was proved. */
 
 import { expect, it } from 'vitest';
-import { prove } from '../../src/api/prove.js';
-import { BoundlabError } from '../../src/common/errors.js';
-import { gradientDescent } from '../../src/methods.js';
-import { theorem } from '../../src/model/reader/theorem.js';
+import { prove } from '../../src/api/prove.ts';
+import { BoundlabError } from '../../src/common/errors.ts';
+import { gradientDescent } from '../../src/methods.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
 
 const descent = (method: string) => theorem({ assumes: ['smooth(L)'], method, claim: 'f(x_{k+1}) <= f(x_k)' });
 

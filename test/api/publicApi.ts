@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import ts from 'typescript';
-import { formulasIn, tableRows } from '../docs/pages.js';
+import { formulasIn, tableRows } from '../docs/pages.ts';
 
 export const pathOf = (name: string): string => fileURLToPath(new URL(`../../${name}`, import.meta.url));
 

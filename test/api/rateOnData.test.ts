@@ -1,8 +1,8 @@
 /** Tests that a factor on real data is the one of the eigenvalues, and that a curve without a factor gets none. */
 
 import { describe, expect, it } from 'vitest';
-import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
-import { loadTheorem, Problem, reproduce } from '../../src/index.js';
+import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.ts';
+import { loadTheorem, Problem, reproduce } from '../../src/index.ts';
 
 // The factors are (1 - 1/kappa)^2, from NumPy's singular values of the standardized columns with an intercept.
 describe.each([

@@ -1,9 +1,9 @@
 /** Tests how `run` chooses its test case. */
 import { expect, it } from 'vitest';
-import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
-import type { ComposedInstance } from '../../src/model/simulation/setup/testCase.js';
-import { library } from '../support/library.js';
-import { oneIn } from '../support/tiers.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.ts';
+import type { ComposedInstance } from '../../src/model/simulation/setup/testCase.ts';
+import { library } from '../support/library.ts';
+import { oneIn } from '../support/tiers.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 

@@ -1,7 +1,7 @@
 /** Runs `Problem`, `at` and `withMethod` across the scenarios and the theorems of the handbook. */
 
 import { expect, it } from 'vitest';
-import { rateClaims } from '../../src/engines/reproduce/plan/plan.js';
+import { rateClaims } from '../../src/engines/reproduce/plan/plan.ts';
 import {
   BoundlabError,
   builtins,
@@ -12,10 +12,10 @@ import {
   run,
   theorem,
   UnsupportedError,
-} from '../../src/index.js';
-import { textsOf } from '../../src/model/problems/assumption.js';
-import { isOfFamily } from '../../src/model/simulation/setup/hypotheses.js';
-import { oneIn } from '../support/tiers.js';
+} from '../../src/index.ts';
+import { textsOf } from '../../src/model/problems/assumption.ts';
+import { isOfFamily } from '../../src/model/simulation/setup/hypotheses.ts';
+import { oneIn } from '../support/tiers.ts';
 
 it.each(oneIn(4, builtins('scenarios'), ({ name }) => name))('accepts the listed scenario $name', ({ name }) => {
   const { axis } = library.scenarios[name];

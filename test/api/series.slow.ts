@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
-import { theorems } from '../../theorems/index.js';
-import { series } from '../support/series.js';
-import { oneIn } from '../support/tiers.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.ts';
+import { theorems } from '../../theorems/index.ts';
+import { series } from '../support/series.ts';
+import { oneIn } from '../support/tiers.ts';
 
 const FIXED = 'gd/convex-last-iterate-exact';
 const EXACT = 'sgd/strongly-convex-additive-noise';

@@ -1,7 +1,7 @@
 /** Tests that sizes beyond their limits are refused before the work starts, and that a running sum is not quadratic. */
 import { describe, expect, it } from 'vitest';
-import { abortingAfter, WORK_PER_SECOND } from '../../src/common/work.js';
-import { ask, loadMethod, loadTheorem, method, Problem, reproduce, run, theorem } from '../../src/index.js';
+import { abortingAfter, WORK_PER_SECOND } from '../../src/common/work.ts';
+import { ask, loadMethod, loadTheorem, method, Problem, reproduce, run, theorem } from '../../src/index.ts';
 
 const list = (length: number, at = (i: number) => (i + 1) / length / 10) => Array.from({ length }, (_, i) => at(i));
 const small = () => Problem.fromScenario('large/spectral-quadratic', { d: 2 });

@@ -1,13 +1,13 @@
 /** A fault of a solver or of its statement is named, and is neither guessed at nor waited for. */
 
 import { describe, expect, it } from 'vitest';
-import { checkSolver } from '../../src/api/solvers/checkSolver.js';
-import { compareIterates } from '../../src/api/solvers/compareIterates.js';
-import { property } from '../../src/fast-check.js';
-import { check, loadTheorem, type Solver, theorem } from '../../src/index.js';
-import { explainSolver } from '../../src/output/format/iterate.js';
-import { runDetails } from '../support/runDetails.js';
-import { CONVEX, descent, minus, stopping } from '../support/solvers.js';
+import { checkSolver } from '../../src/api/solvers/checkSolver.ts';
+import { compareIterates } from '../../src/api/solvers/compareIterates.ts';
+import { property } from '../../src/fast-check.ts';
+import { check, loadTheorem, type Solver, theorem } from '../../src/index.ts';
+import { explainSolver } from '../../src/output/format/iterate.ts';
+import { runDetails } from '../support/runDetails.ts';
+import { CONVEX, descent, minus, stopping } from '../support/solvers.ts';
 
 const onMeasure = (method: Solver, measure = 'gap') =>
   theorem({ assumes: CONVEX, method, measure, bound: ({ L, D, k }) => (L * D ** 2) / (2 * k) });

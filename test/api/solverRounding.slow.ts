@@ -2,9 +2,9 @@
  * A solver's rounding error is measured: a small excess refutes a false rate, and rounding never refutes a true one.
  */
 import { describe, expect, it } from 'vitest';
-import { check, replay, type Solver, theorem } from '../../src/index.js';
-import { descent, lastOnly, minus, nesterov } from '../support/solvers.js';
-import { byTier } from '../support/tiers.js';
+import { check, replay, type Solver, theorem } from '../../src/index.ts';
+import { descent, lastOnly, minus, nesterov } from '../support/solvers.ts';
+import { byTier } from '../support/tiers.ts';
 
 const STRONG = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'] as const;
 const stated = (method: Solver, claim: string, assumes: readonly string[] = STRONG) =>

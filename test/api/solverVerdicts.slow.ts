@@ -1,8 +1,8 @@
 /** Solvers and bound functions as programmers write them. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { check, explainVerdict, loadTheorem, Problem, reproduce, run, type Solver, theorem } from '../../src/index.js';
-import '../../src/vitest.js';
-import { beforeStep, CONVEX, descent, minus, nesterov, stopping } from '../support/solvers.js';
+import { check, explainVerdict, loadTheorem, Problem, reproduce, run, type Solver, theorem } from '../../src/index.ts';
+import '../../src/vitest.ts';
+import { beforeStep, CONVEX, descent, minus, nesterov, stopping } from '../support/solvers.ts';
 
 type Symbols = Record<string, number>;
 

@@ -1,6 +1,6 @@
 /** Tests that the problems for a user's solver expose a subtle bug, and raise no false alarm. */
 import { describe, expect, it } from 'vitest';
-import { checkIterate, oracles, type TestProblem, testProblems } from '../../src/index.js';
+import { checkIterate, oracles, type TestProblem, testProblems } from '../../src/index.ts';
 
 /** FISTA. The faulty version takes its momentum from the extrapolated point instead of the previous iterate. */
 function fista(problem: TestProblem, steps: number, isFaulty: boolean): readonly number[] {

@@ -1,6 +1,6 @@
 /** Tests `tune`, sweeps over lists, step sizes that depend on the batch size, and batches without replacement. */
 import { describe, expect, it } from 'vitest';
-import { loadMethod, loadTheorem, Problem, reproduce, run, theorem } from '../../src/index.js';
+import { loadMethod, loadTheorem, Problem, reproduce, run, theorem } from '../../src/index.ts';
 
 const valley = Problem.fromFunction(([x, y]) => [(x * x + 9 * y * y) / 2, [x, 9 * y]], {
   start: [1, 1],

@@ -2,10 +2,10 @@
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { bestRate } from '../../src/api/bestRate.js';
-import type * as Entry from '../../src/index.js';
-import { solveSdp } from '../../src/numerics/sdp/solve.js';
-import { fromSdpa } from '../support/fromSdpa.js';
+import { bestRate } from '../../src/api/bestRate.ts';
+import type * as Entry from '../../src/index.ts';
+import { solveSdp } from '../../src/numerics/sdp/solve.ts';
+import { fromSdpa } from '../support/fromSdpa.ts';
 
 const { ask, InstanceError, prove, theorem, UnsupportedError, verify, worstCase }: typeof Entry = await import(
   pathToFileURL(createRequire(import.meta.url).resolve('boundlab')).href

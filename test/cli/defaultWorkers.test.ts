@@ -1,7 +1,7 @@
 /** Tests the limit that the memory puts on the workers, and the error of a worker that runs out of it. */
 import { expect, it } from 'vitest';
-import { defaultWorkers } from '../../src/cli/arguments/defaultWorkers.js';
-import { errorText, serializeError } from '../../src/cli/terminal/serializeError.js';
+import { defaultWorkers } from '../../src/cli/arguments/defaultWorkers.ts';
+import { errorText, serializeError } from '../../src/cli/terminal/serializeError.ts';
 
 it.each([
   { cores: 4, gigabytes: 64, workers: 4 },

@@ -1,6 +1,6 @@
 /** Tests that degenerate claims and methods end in a verdict or a diagnostic, and not in an internal error. */
 import { expect, it } from 'vitest';
-import { boundlab } from './boundlab.js';
+import { boundlab } from './boundlab.ts';
 
 const GD = 'x_{k+1} = x_k - ∇f(x_k)/L';
 const SMOOTH = ['--assume', 'convex', 'L-smooth'];

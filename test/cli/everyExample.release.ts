@@ -1,9 +1,9 @@
 /** Runs the example commands of `--help` and of the documentation that examples.slow.ts does not run. */
 
 import { describe, expect, it } from 'vitest';
-import { IS_POSIX } from '../support/platform.js';
-import { oneIn } from '../support/tiers.js';
-import { DOC_EXAMPLES, ExampleFolder, expectedStatus, HELP_EXAMPLES, withoutLongSearch } from './examples.js';
+import { IS_POSIX } from '../support/platform.ts';
+import { oneIn } from '../support/tiers.ts';
+import { DOC_EXAMPLES, ExampleFolder, expectedStatus, HELP_EXAMPLES, withoutLongSearch } from './examples.ts';
 
 const folder = new ExampleFolder();
 

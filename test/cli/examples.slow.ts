@@ -2,12 +2,12 @@
 // @module-tag release
 
 import { describe, expect, it } from 'vitest';
-import { COMMANDS } from '../../src/cli/commandTable.js';
-import { read } from '../docs/pages.js';
-import { IS_POSIX } from '../support/platform.js';
-import { oneIn } from '../support/tiers.js';
-import { boundlab } from './boundlab.js';
-import { ExampleFolder, expectedStatus, HELP_EXAMPLES, PAGES, withoutLongSearch } from './examples.js';
+import { COMMANDS } from '../../src/cli/commandTable.ts';
+import { read } from '../docs/pages.ts';
+import { IS_POSIX } from '../support/platform.ts';
+import { oneIn } from '../support/tiers.ts';
+import { boundlab } from './boundlab.ts';
+import { ExampleFolder, expectedStatus, HELP_EXAMPLES, PAGES, withoutLongSearch } from './examples.ts';
 
 const folder = new ExampleFolder();
 

@@ -4,10 +4,10 @@ import { lstatSync, mkdirSync, readdirSync, readFileSync, statSync, symlinkSync,
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
-import { defaultOutputPath, expectWritable, writeOutput } from '../../src/cli/files/files.js';
-import { FileError } from '../../src/common/fileError.js';
-import { IS_POSIX } from '../support/platform.js';
-import { emptyFolder } from './boundlab.js';
+import { defaultOutputPath, expectWritable, writeOutput } from '../../src/cli/files/files.ts';
+import { FileError } from '../../src/common/fileError.ts';
+import { IS_POSIX } from '../support/platform.ts';
+import { emptyFolder } from './boundlab.ts';
 
 describe('defaultOutputPath', () => {
   it.runIf(IS_POSIX)('accepts a link to a folder only if the user gave it', () => {

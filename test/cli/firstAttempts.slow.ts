@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { boundlab, emptyFolder } from './boundlab.js';
+import { boundlab, emptyFolder } from './boundlab.ts';
 
 const STATUS = { true: 0, false: 1, invalid: 2 };
 

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { IS_POSIX } from '../support/platform.js';
-import { oneIn } from '../support/tiers.js';
-import { boundlab, emptyFolder, start } from './boundlab.js';
+import { IS_POSIX } from '../support/platform.ts';
+import { oneIn } from '../support/tiers.ts';
+import { boundlab, emptyFolder, start } from './boundlab.ts';
 
 it
   .runIf(IS_POSIX)

@@ -1,9 +1,9 @@
 /** Collects the theorems that the documentation and `--help` state on the command line. */
 
-import { COMMANDS } from '../../src/cli/commandTable.js';
-import type { TheoremJson } from '../../src/model/reader/json.js';
-import { library } from '../support/library.js';
-import { PAGES, splitWords } from './examples.js';
+import { COMMANDS } from '../../src/cli/commandTable.ts';
+import type { TheoremJson } from '../../src/model/reader/json.ts';
+import { library } from '../support/library.ts';
+import { PAGES, splitWords } from './examples.ts';
 
 export interface InlineExample {
   /** The arguments that state the theorem. */

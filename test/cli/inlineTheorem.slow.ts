@@ -1,7 +1,7 @@
 /** Tests theorems that are stated with command-line flags instead of a file. */
 
 import { describe, expect, it } from 'vitest';
-import { boundlab } from './boundlab.js';
+import { boundlab } from './boundlab.ts';
 
 const STEP = 'x+ = x - eta*∇f(x)';
 

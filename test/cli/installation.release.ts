@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { ROOT, read } from '../docs/pages.js';
-import { IS_POSIX } from '../support/platform.js';
-import { boundlab, emptyFolder } from './boundlab.js';
+import { ROOT, read } from '../docs/pages.ts';
+import { IS_POSIX } from '../support/platform.ts';
+import { boundlab, emptyFolder } from './boundlab.ts';
 
 function install(): { main: string; index: string } {
   const folder = emptyFolder();

@@ -2,8 +2,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { withJUnitReport } from '../../src/cli/files/junit.js';
-import { boundlab, emptyFolder } from './boundlab.js';
+import { withJUnitReport } from '../../src/cli/files/junit.ts';
+import { boundlab, emptyFolder } from './boundlab.ts';
 
 async function checkWithReport(args: string[]) {
   const folder = emptyFolder();

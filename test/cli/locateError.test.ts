@@ -3,9 +3,9 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { UsageError } from '../../src/cli/terminal/usage.js';
-import { locate, withLocation } from '../../src/cli/theorems/locateError.js';
-import { DefinitionError } from '../../src/common/errors.js';
+import { UsageError } from '../../src/cli/terminal/usage.ts';
+import { locate, withLocation } from '../../src/cli/theorems/locateError.ts';
+import { DefinitionError } from '../../src/common/errors.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'boundlab-locate-'));
 const path = join(folder, 'two.ts');

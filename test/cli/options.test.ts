@@ -1,7 +1,7 @@
 /** Tests the error messages for invalid commands and options. */
 
 import { describe, expect, it } from 'vitest';
-import { boundlab } from './boundlab.js';
+import { boundlab } from './boundlab.ts';
 
 /** Invalid command lines and their error messages. */
 const INVALID: readonly (readonly [string, string])[] = [

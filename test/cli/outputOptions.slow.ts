@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { OPTIONS, type OptionName } from '../../src/cli/arguments/options.js';
-import { COMMANDS } from '../../src/cli/commandTable.js';
-import { IS_POSIX } from '../support/platform.js';
-import { boundlab, emptyFolder, writeText } from './boundlab.js';
+import { OPTIONS, type OptionName } from '../../src/cli/arguments/options.ts';
+import { COMMANDS } from '../../src/cli/commandTable.ts';
+import { IS_POSIX } from '../support/platform.ts';
+import { boundlab, emptyFolder, writeText } from './boundlab.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 const SOURCE = JSON.stringify({ assumes: ['convex'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= L*D^2' });

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { boundlab, CHEAP_THEOREM, emptyFolder, writeText } from './boundlab.js';
+import { boundlab, CHEAP_THEOREM, emptyFolder, writeText } from './boundlab.ts';
 
 const GD = 'gd/pl-linear';
 const QUICK = '--quick --workers 1';

@@ -5,10 +5,10 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parquetMetadata, parquetReadObjects } from 'hyparquet';
 import { describe, expect, it } from 'vitest';
-import type { SimulationTable } from '../../src/api/experiments/simulateTestCase.js';
-import { withPngMark } from '../../src/cli/files/fileFormats.js';
-import { library } from '../support/library.js';
-import { boundlab, emptyFolder, jsonLines, MAIN } from './boundlab.js';
+import type { SimulationTable } from '../../src/api/experiments/simulateTestCase.ts';
+import { withPngMark } from '../../src/cli/files/fileFormats.ts';
+import { library } from '../support/library.ts';
+import { boundlab, emptyFolder, jsonLines, MAIN } from './boundlab.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 const SGD = 'sgd/strongly-convex-additive-noise';

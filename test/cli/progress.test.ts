@@ -1,7 +1,7 @@
 /** Tests the lines of progress in a log file, on a simulated clock. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { showProgress } from '../../src/cli/terminal/progress.js';
-import { writingTo } from '../../src/cli/terminal/streams.js';
+import { showProgress } from '../../src/cli/terminal/progress.ts';
+import { writingTo } from '../../src/cli/terminal/streams.ts';
 
 afterEach(() => {
   vi.restoreAllMocks();

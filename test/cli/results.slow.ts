@@ -4,7 +4,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { describe, expect, it } from 'vitest';
-import { boundlab, CHEAP_THEOREM, emptyFolder, start, writeText } from './boundlab.js';
+import { boundlab, CHEAP_THEOREM, emptyFolder, start, writeText } from './boundlab.ts';
 
 const IDS = ['gd/pl-linear', 'gd/convex-last-iterate-exact', 'model-compression/stochastic-rounding'];
 const sorted = (text: string): string[] =>

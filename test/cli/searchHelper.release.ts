@@ -3,7 +3,7 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { emptyFolder, start } from './boundlab.js';
+import { emptyFolder, start } from './boundlab.ts';
 
 /** The method is code, so the claim is not proved and gets the long search. It runs `inThread` in the second thread. */
 const source = (inThread: string): string => `import { writeFileSync } from 'node:fs';

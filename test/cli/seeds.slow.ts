@@ -1,14 +1,14 @@
 /** Tests `check --random-seeds`, and the classification of unexpected results. */
 
 import { describe, expect, it } from 'vitest';
-import { quadratic } from '../../scenarios/strongly-convex/quadratic.js';
-import { seedProblems } from '../../src/api/seeds.js';
-import { on } from '../../src/model/definitions/caseSpec.js';
-import { gradientDescent } from '../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../src/model/reader/theorem.js';
-import { check } from '../support/checkByTests.js';
-import { library } from '../support/library.js';
-import { boundlab } from './boundlab.js';
+import { quadratic } from '../../scenarios/strongly-convex/quadratic.ts';
+import { seedProblems } from '../../src/api/seeds.ts';
+import { on } from '../../src/model/definitions/caseSpec.ts';
+import { gradientDescent } from '../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
+import { check } from '../support/checkByTests.ts';
+import { library } from '../support/library.ts';
+import { boundlab } from './boundlab.ts';
 
 /** Checks a bound and a mutant for gradient descent with step size 1/L, whose tight bound is L D^2 / (4k + 2). */
 const problemsOf = (bound: string, mutant: string) => {

@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { emptyFolder, MAIN, start, writeTheorem } from './boundlab.js';
+import { emptyFolder, MAIN, start, writeTheorem } from './boundlab.ts';
 
 it('reports the line of an asynchronous error in a theorem file', async () => {
   const folder = emptyFolder();

@@ -1,6 +1,6 @@
 /** Tests the JSON-RPC protocol of `boundlab serve`. test/python tests the server as a process. */
 import { describe, expect, it } from 'vitest';
-import { exchange, exchangeLines, request } from './serveClient.js';
+import { exchange, exchangeLines, request } from './serveClient.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 const mine = { assumes: ['convex'], method: 'x+ = x - grad f(x)/L', claim: 'gap <= ?' };

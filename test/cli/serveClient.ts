@@ -1,5 +1,5 @@
 /** Talks to the JSON-RPC server in this process. */
-import { serveRequests } from '../../src/cli/serve/server.js';
+import { serveRequests } from '../../src/cli/serve/server.ts';
 
 export const request = (method: string, params: unknown): string =>
   JSON.stringify({ jsonrpc: '2.0', id: 1, method, params });

@@ -1,8 +1,8 @@
 /** Tests the progress messages for a slow SDP, with a fake clock. */
 
 import { describe, expect, it } from 'vitest';
-import { solverProgress } from '../../src/cli/terminal/solverProgress.js';
-import { type OutputStream, writingTo } from '../../src/cli/terminal/streams.js';
+import { solverProgress } from '../../src/cli/terminal/solverProgress.ts';
+import { type OutputStream, writingTo } from '../../src/cli/terminal/streams.ts';
 
 const progress = (iteration: number) => ({ message: '', solver: { order: 51, constraints: 833, iteration } });
 

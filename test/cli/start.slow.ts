@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { emptyFolder, MAIN, writeTheorem } from './boundlab.js';
+import { emptyFolder, MAIN, writeTheorem } from './boundlab.ts';
 
 const LIST_MODULES = `import { createRequire } from 'node:module';
 process.on('exit', () => console.error(Object.keys(createRequire(process.argv[1]).cache).join('\\n')));`;

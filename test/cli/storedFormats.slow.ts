@@ -5,10 +5,10 @@
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { taskFileName } from '../../src/api/tasks.js';
-import { readShards } from '../../src/cli/files/results.js';
-import { writingTo } from '../../src/cli/terminal/streams.js';
-import { boundlab, emptyFolder, jsonLines, writeText } from './boundlab.js';
+import { taskFileName } from '../../src/api/tasks.ts';
+import { readShards } from '../../src/cli/files/results.ts';
+import { writingTo } from '../../src/cli/terminal/streams.ts';
+import { boundlab, emptyFolder, jsonLines, writeText } from './boundlab.ts';
 
 const SILENT = { write: () => {} };
 

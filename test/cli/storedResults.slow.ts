@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { boundlab, CHEAP_THEOREM, emptyFolder, start, writeText } from './boundlab.js';
+import { boundlab, CHEAP_THEOREM, emptyFolder, start, writeText } from './boundlab.ts';
 
 it.each<readonly [string, boolean]>([
   ["import 'boundlab/methods'; export const c = Math.sqrt(2);", true],

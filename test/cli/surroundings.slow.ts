@@ -5,9 +5,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { read } from '../docs/pages.js';
-import { IS_POSIX } from '../support/platform.js';
-import { boundlab, CHEAP_THEOREM, emptyFolder, MAIN, start, writeText } from './boundlab.js';
+import { read } from '../docs/pages.ts';
+import { IS_POSIX } from '../support/platform.ts';
+import { boundlab, CHEAP_THEOREM, emptyFolder, MAIN, start, writeText } from './boundlab.ts';
 
 const RULE = 'x+ = x - grad f(x)/L';
 const falseClaim = (factor: number): string => `gap <= L*D^2/(${factor}*k + 2)`;

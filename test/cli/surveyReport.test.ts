@@ -1,13 +1,13 @@
 /** Tests the terminal output of `survey` on invented results. */
 
 import { expect, it } from 'vitest';
-import { isMethodRow, listPositions, selectRows, surveyKey } from '../../src/api/survey/rows.js';
-import { listSurveyTasks, type SurveyLine, type SurveyResult } from '../../src/api/survey/survey.js';
-import { SurveyReport } from '../../src/cli/reports/surveyReport.js';
-import { writingTo } from '../../src/cli/terminal/streams.js';
-import { formatDecay } from '../../src/engines/reproduce/result/rateText.js';
-import { storedResults } from '../../src/web/data/storedSurvey.js';
-import { read } from '../docs/pages.js';
+import { isMethodRow, listPositions, selectRows, surveyKey } from '../../src/api/survey/rows.ts';
+import { listSurveyTasks, type SurveyLine, type SurveyResult } from '../../src/api/survey/survey.ts';
+import { SurveyReport } from '../../src/cli/reports/surveyReport.ts';
+import { writingTo } from '../../src/cli/terminal/streams.ts';
+import { formatDecay } from '../../src/engines/reproduce/result/rateText.ts';
+import { storedResults } from '../../src/web/data/storedSurvey.ts';
+import { read } from '../docs/pages.ts';
 
 const power = (variable: string, xLabel: string, fitted: number, boundSlope: number, yLabel = 'optimality gap') => ({
   status: 'same rate',

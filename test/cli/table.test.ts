@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { columns, shortNumber, wrapped } from '../../src/output/format/table.js';
+import { columns, shortNumber, wrapped } from '../../src/output/format/table.ts';
 
 describe('columns', () => {
   it('aligns the cells of left-aligned and right-aligned columns', async () => {

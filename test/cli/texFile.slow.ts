@@ -1,7 +1,7 @@
 /** Tests that a .tex file is refused, and that the example in the hint is read. */
 import { expect, it } from 'vitest';
-import { check, loadTheorem } from '../../src/index.js';
-import { boundlab, emptyFolder, ONE_ERROR, writeText } from './boundlab.js';
+import { check, loadTheorem } from '../../src/index.ts';
+import { boundlab, emptyFolder, ONE_ERROR, writeText } from './boundlab.ts';
 
 const PROBLEM = 'boundlab reads formulas in LaTeX, but not .tex files';
 

@@ -14,7 +14,7 @@ import {
   start,
   writeText,
   writeTheorem,
-} from './boundlab.js';
+} from './boundlab.ts';
 
 /** Writes a file in a temporary folder and checks it. */
 async function checkFile(

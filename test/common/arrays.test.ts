@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { append, hypotOf, maxOf, minOf } from '../../src/common/arrays.js';
+import { append, hypotOf, maxOf, minOf } from '../../src/common/arrays.ts';
 
 it('handles arrays that are too long to be arguments', () => {
   const twos = new Array<number>(1_000_000).fill(2);

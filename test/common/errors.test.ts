@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { BoundlabError } from '../../src/common/errors.js';
+import { BoundlabError } from '../../src/common/errors.ts';
 
 it('shortens quoted input, and keeps the rest of the sentence', () => {
   const { problem } = new BoundlabError({ where: 'params', problem: `"${'a'.repeat(5000)}" is unknown` });

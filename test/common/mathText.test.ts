@@ -1,6 +1,6 @@
 /** Tests the conversion of LaTeX in summaries to text. */
 import { expect, it } from 'vitest';
-import { mathText } from '../../src/common/mathText.js';
+import { mathText } from '../../src/common/mathText.ts';
 
 it.each([
   ['f(x_k) - f^* \\le \\frac{L D^2}{4kh + 2}', 'f(x_k) − f* ≤ LD²/(4kh + 2)'],

@@ -1,8 +1,8 @@
 /** Tests the quoting of suggested commands in the system's own shell, which is cmd.exe on Windows. */
 import { execSync } from 'node:child_process';
 import { expect, it } from 'vitest';
-import { shellWord } from '../../src/common/shell.js';
-import { IS_POSIX } from '../support/platform.js';
+import { shellWord } from '../../src/common/shell.ts';
+import { IS_POSIX } from '../support/platform.ts';
 
 function passThroughShell(texts: readonly string[]): string[] {
   const command = `node -p "JSON.stringify(process.argv.slice(1))" ${texts.map(shellWord).join(' ')}`;

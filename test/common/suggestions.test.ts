@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { didYouMean } from '../../src/common/suggestions.js';
+import { didYouMean } from '../../src/common/suggestions.ts';
 
 describe('didYouMean', () => {
   it('suggests a name that differs by one character or by case, or that contains the input', () => {

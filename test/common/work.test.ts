@@ -11,7 +11,7 @@ import {
   withoutCounting,
   workDone,
   workLeft,
-} from '../../src/common/work.js';
+} from '../../src/common/work.ts';
 
 function workOf(compute: () => unknown): number {
   const before = workDone();

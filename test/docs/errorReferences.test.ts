@@ -1,9 +1,9 @@
 /** Tests that an error in a formula names a section of the reference that exists. */
 
 import { expect, it } from 'vitest';
-import { type BoundlabError, formatError } from '../../src/common/errors.js';
-import { type TheoremJson, theoremFromJson } from '../../src/model/reader/json.js';
-import { read } from './pages.js';
+import { type BoundlabError, formatError } from '../../src/common/errors.ts';
+import { type TheoremJson, theoremFromJson } from '../../src/model/reader/json.ts';
+import { read } from './pages.ts';
 
 function errorText(fields: TheoremJson): string {
   try {

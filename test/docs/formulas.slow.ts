@@ -1,10 +1,10 @@
 /** Executes the tables of the reference of the formula language. The header of a table selects its test. */
 import { on } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
-import { FormulaError } from '../../src/common/errors.js';
-import { theorem } from '../../src/model/reader/theorem.js';
-import { formulasIn, tableRows } from './pages.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.ts';
+import { FormulaError } from '../../src/common/errors.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
+import { formulasIn, tableRows } from './pages.ts';
 
 const rowsUnder = tableRows('docs/reference/formulas.md');
 

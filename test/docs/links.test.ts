@@ -3,8 +3,8 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { moveLinks } from '../../scripts/site/notebookPages.js';
-import { FOLDER_READMES, isCommitted, listedPages, ROOT, read, SITE_PAGES } from './pages.js';
+import { moveLinks } from '../../scripts/site/notebookPages.ts';
+import { FOLDER_READMES, isCommitted, listedPages, ROOT, read, SITE_PAGES } from './pages.ts';
 
 const withoutCode = (page: string): string => page.replace(/^```[\s\S]*?^```$|`[^`\n]*`|\$[^$\n]*\$/gm, '');
 

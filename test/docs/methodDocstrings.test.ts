@@ -3,11 +3,11 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { parseExpression } from '../../src/language/syntax/parser.js';
-import * as methods from '../../src/model/library/methods/index.generated.js';
-import { BUILTIN_METHODS } from '../../src/model/reader/json.js';
-import { method } from '../../src/model/simulation/define/defineMethod.js';
-import { formulasIn } from './pages.js';
+import { parseExpression } from '../../src/language/syntax/parser.ts';
+import * as methods from '../../src/model/library/methods/index.generated.ts';
+import { BUILTIN_METHODS } from '../../src/model/reader/json.ts';
+import { method } from '../../src/model/simulation/define/defineMethod.ts';
+import { formulasIn } from './pages.ts';
 
 const FOLDER = new URL('../../src/model/library/methods/', import.meta.url);
 const PSEUDOCODE = 'The formulas are pseudocode.';

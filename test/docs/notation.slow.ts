@@ -1,7 +1,7 @@
 /** Executes the tables of the reference page on the author's notation. */
 import { expect, it } from 'vitest';
-import { type TheoremJson, theoremFromJson } from '../../src/model/reader/json.js';
-import { formulasIn, tableRows } from './pages.js';
+import { type TheoremJson, theoremFromJson } from '../../src/model/reader/json.ts';
+import { formulasIn, tableRows } from './pages.ts';
 
 const rowsUnder = tableRows('docs/reference/notation.md');
 

@@ -1,8 +1,8 @@
 /** Keeps the reference of theorem fields complete. */
 import { expect, it } from 'vitest';
-import { PROOF_FIELDS } from '../../src/model/reader/fields/proofFields.js';
-import { FIELD_ORDER, PROVENANCE_FIELDS, THEOREM_FIELDS } from '../../src/model/reader/fields/theoremSpec.js';
-import { read } from './pages.js';
+import { PROOF_FIELDS } from '../../src/model/reader/fields/proofFields.ts';
+import { FIELD_ORDER, PROVENANCE_FIELDS, THEOREM_FIELDS } from '../../src/model/reader/fields/theoremSpec.ts';
+import { read } from './pages.ts';
 
 it('documents every field of a theorem, of its provenance and of its proof', () => {
   const firstCells = read('docs/reference/theorem-fields.md')

@@ -1,10 +1,10 @@
 /** Checks the theorem files that the pages show. */
 import { describe, expect, it } from 'vitest';
-import type { Verdict } from '../../src/engines/testing/verdict/verdict.js';
-import { boundlab, emptyFolder, jsonLines, writeText } from '../cli/boundlab.js';
-import { exampleFiles, worstCaseExamples } from './pages.js';
+import type { Verdict } from '../../src/engines/testing/verdict/verdict.ts';
+import { boundlab, emptyFolder, jsonLines, writeText } from '../cli/boundlab.ts';
+import { exampleFiles, worstCaseExamples } from './pages.ts';
 
-// scripts/test/package.mjs runs the Vitest file, and worstCases.slow.ts the files that only pose a worst case.
+// scripts/test/package.ts runs the Vitest file, and worstCases.slow.ts the files that only pose a worst case.
 const posed = worstCaseExamples().map(({ name }) => name);
 const all = exampleFiles('ts').filter(({ name }) => !name.endsWith('.test.ts') && !posed.includes(name));
 const isQuestion = ({ text }: { text: string }): boolean => text.includes("<= ?'");

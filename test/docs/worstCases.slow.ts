@@ -1,7 +1,7 @@
 /** Compares the values in the guide to worst cases with what the program prints. */
 import { describe, expect, it } from 'vitest';
-import { boundlab, emptyFolder, writeText } from '../cli/boundlab.js';
-import { worstCaseExamples } from './pages.js';
+import { boundlab, emptyFolder, writeText } from '../cli/boundlab.ts';
+import { worstCaseExamples } from './pages.ts';
 
 const blocks = worstCaseExamples();
 

@@ -1,27 +1,27 @@
 /** Checks the requirements on the handbook's theorems: tiers, standings, summaries, and tests that are able to fail. */
 
 import { describe, expect, it } from 'vitest';
-import { findClaim } from '../../src/api/experiments/declaredExperiments.js';
-import { listPositions } from '../../src/api/survey/rows.js';
-import { listSurvey } from '../../src/api/survey/theorems.js';
-import { mathml } from '../../src/common/mathml.js';
-import { testClaim } from '../../src/engines/testing/testClaim.js';
-import type { Claim } from '../../src/model/definitions/claim.js';
-import { citation } from '../../src/model/definitions/reference.js';
-import { isCited } from '../../src/model/definitions/standing.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import { hasFact } from '../../src/model/problems/assumption.js';
-import { drawTestCase } from '../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../src/model/simulation/cases/scenarioCombinations.js';
-import { effortOf } from '../../src/model/simulation/effort.js';
-import { TestRunner } from '../../src/model/simulation/run/testRunner.js';
-import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { firstClaim } from '../../src/web/data/data.js';
-import { derivationHtml } from '../../src/web/data/derivation.js';
-import { claimEntries } from '../../src/web/data/theoremEntry.js';
-import { library } from '../support/library.js';
-import { selectedIds as ids } from '../support/selection.js';
-import { convergenceClaim, killsAutomaticMutants, PROGRESS_ADVICE } from '../support/trivialBound.js';
+import { findClaim } from '../../src/api/experiments/declaredExperiments.ts';
+import { listPositions } from '../../src/api/survey/rows.ts';
+import { listSurvey } from '../../src/api/survey/theorems.ts';
+import { mathml } from '../../src/common/mathml.ts';
+import { testClaim } from '../../src/engines/testing/testClaim.ts';
+import type { Claim } from '../../src/model/definitions/claim.ts';
+import { citation } from '../../src/model/definitions/reference.ts';
+import { isCited } from '../../src/model/definitions/standing.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import { hasFact } from '../../src/model/problems/assumption.ts';
+import { drawTestCase } from '../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../src/model/simulation/cases/scenarioCombinations.ts';
+import { effortOf } from '../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../src/model/simulation/run/testRunner.ts';
+import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { firstClaim } from '../../src/web/data/data.ts';
+import { derivationHtml } from '../../src/web/data/derivation.ts';
+import { claimEntries } from '../../src/web/data/theoremEntry.ts';
+import { library } from '../support/library.ts';
+import { selectedIds as ids } from '../support/selection.ts';
+import { convergenceClaim, killsAutomaticMutants, PROGRESS_ADVICE } from '../support/trivialBound.ts';
 
 const { theorems, works } = library;
 const core = ids.filter((id) => theorems[id].tier === 'core');

@@ -1,17 +1,17 @@
 /** Tests the experiments of the survey. survey.slow.ts tests that their stored results are current. */
 
 import { describe, expect, it } from 'vitest';
-import { auditedExperiment } from '../../src/api/experiments/declaredExperiments.js';
-import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
-import { isMethodRow, listCells, listFindings } from '../../src/api/survey/rows.js';
-import { on } from '../../src/index.js';
-import { mean, tabulate } from '../../src/math.js';
-import * as scenarios from '../../src/scenarios.js';
-import { storedResults } from '../../src/web/data/storedSurvey.js';
-import { auditProblems } from '../engines/reproduce/auditProblems.js';
-import { expectClose, sides } from '../support/claimSides.js';
-import { library } from '../support/library.js';
-import { itInSuite, selectedRows } from '../support/selection.js';
+import { auditedExperiment } from '../../src/api/experiments/declaredExperiments.ts';
+import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.ts';
+import { isMethodRow, listCells, listFindings } from '../../src/api/survey/rows.ts';
+import { on } from '../../src/index.ts';
+import { mean, tabulate } from '../../src/math.ts';
+import * as scenarios from '../../src/scenarios.ts';
+import { storedResults } from '../../src/web/data/storedSurvey.ts';
+import { auditProblems } from '../engines/reproduce/auditProblems.ts';
+import { expectClose, sides } from '../support/claimSides.ts';
+import { library } from '../support/library.ts';
+import { itInSuite, selectedRows } from '../support/selection.ts';
 
 const { theorems } = library;
 

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { globSync } from 'tinyglobby';
 import { expect, it } from 'vitest';
-import { FIELD_ORDER } from '../../src/model/reader/fields/theoremSpec.js';
-import { sourceStrings } from '../../src/output/format/sourceStrings.js';
+import { FIELD_ORDER } from '../../src/model/reader/fields/theoremSpec.ts';
+import { sourceStrings } from '../../src/output/format/sourceStrings.ts';
 
 /** Lists the field names of each theorem and claim in a file. An ablation, which has a `reason`, is neither. */
 function listFields(file: string): string[][] {

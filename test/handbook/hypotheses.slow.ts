@@ -1,22 +1,22 @@
 /** Tests the claims of the handbook where their hypotheses reach beyond their test ranges. */
 
 import { describe, expect, test } from 'vitest';
-import { testClaim } from '../../src/engines/testing/testClaim.js';
-import { freeSymbols } from '../../src/language/ir/formula.js';
-import { constantValue } from '../../src/language/ir/intervals.js';
-import { formulaText } from '../../src/language/print/formula.js';
-import { endValue, numberOf, ruleOf, tableOf } from '../../src/model/definitions/parameterRules.js';
-import type { ParameterRule, Theorem } from '../../src/model/definitions/theorem.js';
-import { theorem as parseTheorem, specOf } from '../../src/model/reader/theorem.js';
-import { AttemptsExhausted, drawTestCase } from '../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../src/model/simulation/cases/scenarioCombinations.js';
-import { completeTestCase } from '../../src/model/simulation/cases/userTestCase.js';
-import { effortOf } from '../../src/model/simulation/effort.js';
-import { type LabeledTestCase, TestRunner } from '../../src/model/simulation/run/testRunner.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
+import { testClaim } from '../../src/engines/testing/testClaim.ts';
+import { freeSymbols } from '../../src/language/ir/formula.ts';
+import { constantValue } from '../../src/language/ir/intervals.ts';
+import { formulaText } from '../../src/language/print/formula.ts';
+import { endValue, numberOf, ruleOf, tableOf } from '../../src/model/definitions/parameterRules.ts';
+import type { ParameterRule, Theorem } from '../../src/model/definitions/theorem.ts';
+import { theorem as parseTheorem, specOf } from '../../src/model/reader/theorem.ts';
+import { AttemptsExhausted, drawTestCase } from '../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../src/model/simulation/cases/scenarioCombinations.ts';
+import { completeTestCase } from '../../src/model/simulation/cases/userTestCase.ts';
+import { effortOf } from '../../src/model/simulation/effort.ts';
+import { type LabeledTestCase, TestRunner } from '../../src/model/simulation/run/testRunner.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
 
-import { library } from '../support/library.js';
-import { oneIn } from '../support/tiers.js';
+import { library } from '../support/library.ts';
+import { oneIn } from '../support/tiers.ts';
 
 /** Test cases for each extension of the test ranges. HYPOTHESES_CASES asks for more. */
 const CASES = Number(process.env.HYPOTHESES_CASES ?? 2);

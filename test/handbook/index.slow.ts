@@ -1,11 +1,11 @@
 /** Tests the committed index, from which a new clone answers `list` without parsing a theorem. */
 import { expect, it } from 'vitest';
-import { readStoredIndex } from '../../scripts/build/storedIndex.mjs';
-import { currentReadme } from '../../scripts/results/readme.js';
-import { buildIndex } from '../../src/api/catalog/buildIndex.js';
-import { findables } from '../../src/api/catalog/findables.js';
-import { read } from '../docs/pages.js';
-import { library } from '../support/library.js';
+import { readStoredIndex } from '../../scripts/build/storedIndex.ts';
+import { currentReadme } from '../../scripts/results/readme.ts';
+import { buildIndex } from '../../src/api/catalog/buildIndex.ts';
+import { findables } from '../../src/api/catalog/findables.ts';
+import { read } from '../docs/pages.ts';
+import { library } from '../support/library.ts';
 
 const ADVICE = 'Run npm run update -- ID, for the theorems that you changed.';
 

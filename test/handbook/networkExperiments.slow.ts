@@ -3,16 +3,16 @@
  * fail.
  */
 import { describe, expect, it } from 'vitest';
-import { lossesOnPath } from '../../scenarios/survey/landscape.js';
-import { countForSubsetSum } from '../../scenarios/survey/lottery-tickets.js';
-import { highestLosses } from '../../scenarios/survey/mode-connectivity.js';
-import { perturbation } from '../../scenarios/survey/pruning.js';
-import { factorize, roundingError } from '../../scenarios/survey/quantization.js';
-import { RELU, toRows } from '../../scenarios/survey/shared/classifier.js';
-import { type Architecture, Network, outputsOf, squaredGradients } from '../../scenarios/survey/shared/network.js';
-import { type ExperimentResult, runFinding } from '../../src/api/survey/findings.js';
-import { listFindings, selectRows, surveyRows } from '../../src/api/survey/rows.js';
-import { survey } from '../../src/api/survey/survey.js';
+import { lossesOnPath } from '../../scenarios/survey/landscape.ts';
+import { countForSubsetSum } from '../../scenarios/survey/lottery-tickets.ts';
+import { highestLosses } from '../../scenarios/survey/mode-connectivity.ts';
+import { perturbation } from '../../scenarios/survey/pruning.ts';
+import { factorize, roundingError } from '../../scenarios/survey/quantization.ts';
+import { RELU, toRows } from '../../scenarios/survey/shared/classifier.ts';
+import { type Architecture, Network, outputsOf, squaredGradients } from '../../scenarios/survey/shared/network.ts';
+import { type ExperimentResult, runFinding } from '../../src/api/survey/findings.ts';
+import { listFindings, selectRows, surveyRows } from '../../src/api/survey/rows.ts';
+import { survey } from '../../src/api/survey/survey.ts';
 import {
   activations,
   addScaled,
@@ -27,21 +27,21 @@ import {
   sum,
   tabulate,
   unflatten,
-} from '../../src/math.js';
-import { type CaseInput, on } from '../../src/model/definitions/caseSpec.js';
-import type { ExperimentSpec } from '../../src/model/reader/fields/experimentSpec.js';
-import { comparer } from '../../src/model/simulation/compare/compare.js';
-import { prepare } from '../../src/model/simulation/run/prepareRuns.js';
-import { rowScope } from '../../src/model/simulation/run/rowScope.js';
-import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.js';
-import { measuredSymbols, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { plainKernels as kernels } from '../../src/numerics/kernels.js';
-import { seededStreams } from '../../src/numerics/random.js';
-import { floatField } from '../../src/numerics/spaces/float64.js';
-import { loadDataset } from '../../src/scenarios.js';
-import { storedResults } from '../../src/web/data/storedSurvey.js';
-import { library } from '../support/library.js';
-import { byTier, oneIn } from '../support/tiers.js';
+} from '../../src/math.ts';
+import { type CaseInput, on } from '../../src/model/definitions/caseSpec.ts';
+import type { ExperimentSpec } from '../../src/model/reader/fields/experimentSpec.ts';
+import { comparer } from '../../src/model/simulation/compare/compare.ts';
+import { prepare } from '../../src/model/simulation/run/prepareRuns.ts';
+import { rowScope } from '../../src/model/simulation/run/rowScope.ts';
+import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.ts';
+import { measuredSymbols, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { plainKernels as kernels } from '../../src/numerics/kernels.ts';
+import { seededStreams } from '../../src/numerics/random.ts';
+import { floatField } from '../../src/numerics/spaces/float64.ts';
+import { loadDataset } from '../../src/scenarios.ts';
+import { storedResults } from '../../src/web/data/storedSurvey.ts';
+import { library } from '../support/library.ts';
+import { byTier, oneIn } from '../support/tiers.ts';
 
 const random = seededStreams(1).of('test');
 const normalRows = (count: number, size: number): number[][] =>

@@ -1,14 +1,14 @@
 /** Runs the experiments of the handbook, and compares the results with those that the page shows. */
 
 import { describe, expect, it } from 'vitest';
-import { isCellName } from '../../src/api/experiments/cells.js';
-import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.js';
-import { selectRows, surveyRows } from '../../src/api/survey/rows.js';
-import { isMovedToData, storedRates } from '../../src/web/data/storedRates.js';
-import { cellRates } from '../../src/web/data/survey.js';
-import { library } from '../support/library.js';
-import { expectStored } from '../support/storedRates.js';
-import { byTier, SEED } from '../support/tiers.js';
+import { isCellName } from '../../src/api/experiments/cells.ts';
+import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.ts';
+import { selectRows, surveyRows } from '../../src/api/survey/rows.ts';
+import { isMovedToData, storedRates } from '../../src/web/data/storedRates.ts';
+import { cellRates } from '../../src/web/data/survey.ts';
+import { library } from '../support/library.ts';
+import { expectStored } from '../support/storedRates.ts';
+import { byTier, SEED } from '../support/tiers.ts';
 
 const experiments = selectRows([])
   .flatMap((row) => surveyRows[row].sweeps ?? [])

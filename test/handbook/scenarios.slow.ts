@@ -2,16 +2,16 @@
 // @module-tag release
 
 import { describe, expect, it } from 'vitest';
-import { fieldOf } from '../../src/model/problems/assumption.js';
-import { sample } from '../../src/model/problems/generators.js';
-import type { Objective, Problem } from '../../src/model/problems/problem.js';
-import { precise } from '../../src/numerics/arithmetic.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { stream } from '../../src/numerics/random.js';
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { auditFacts } from '../support/auditFacts.js';
-import { buildAlone } from '../support/buildAlone.js';
-import { library } from '../support/library.js';
+import { fieldOf } from '../../src/model/problems/assumption.ts';
+import { sample } from '../../src/model/problems/generators.ts';
+import type { Objective, Problem } from '../../src/model/problems/problem.ts';
+import { precise } from '../../src/numerics/arithmetic.ts';
+import { plainKernels } from '../../src/numerics/kernels.ts';
+import { stream } from '../../src/numerics/random.ts';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.ts';
+import { auditFacts } from '../support/auditFacts.ts';
+import { buildAlone } from '../support/buildAlone.ts';
+import { library } from '../support/library.ts';
 
 const DRAWS = 12;
 const A = precise as unknown as Field;

@@ -1,12 +1,12 @@
 /** Tests that corrupted input gives a clear error within limits of time and memory, and never a crash. */
 
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { asUsageError } from '../../src/cli/terminal/usage.js';
-import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
-import { stream } from '../../src/numerics/random.js';
-import { byTier, SEED } from '../support/tiers.js';
-import { inputPoints } from './entrances.js';
-import { corrupt, USER_ERROR } from './spoil.js';
+import { asUsageError } from '../../src/cli/terminal/usage.ts';
+import { BoundlabError, UnsupportedError } from '../../src/common/errors.ts';
+import { stream } from '../../src/numerics/random.ts';
+import { byTier, SEED } from '../support/tiers.ts';
+import { inputPoints } from './entrances.ts';
+import { corrupt, USER_ERROR } from './spoil.ts';
 
 /** The number of corrupted inputs. */
 const INPUTS = byTier({ gate: 2100, release: 21_000 });

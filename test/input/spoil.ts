@@ -1,6 +1,6 @@
 /** Corrupts a valid input at random. */
 
-import type { Stream } from '../../src/numerics/random.js';
+import type { Stream } from '../../src/numerics/random.ts';
 
 /** A depth of nesting that overflows the stack of a recursive reader. */
 const DEEP = 10_000;

@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { check, loadTheorem, Problem, reproduce, run, type Solver } from '../../src/index.js';
-import { saveCsv, saveSvg, show, showTable } from '../../src/notebook.js';
-import type { Figure } from '../../src/output/plots/figure.js';
-import { PLOTLY_CONFIG } from '../../src/output/plots/plotlyConfig.js';
+import { check, loadTheorem, Problem, reproduce, run, type Solver } from '../../src/index.ts';
+import { saveCsv, saveSvg, show, showTable } from '../../src/notebook.ts';
+import type { Figure } from '../../src/output/plots/figure.ts';
+import { PLOTLY_CONFIG } from '../../src/output/plots/plotlyConfig.ts';
 
 const figure: Figure = {
   data: [{ type: 'scatter', mode: 'lines', name: 'measured', x: [1, 2], y: [3, 4] }],

@@ -1,9 +1,9 @@
 /** Tests the optimizers of fmin and TensorFlow.js, as they are installed from npm. */
 import { describe, expect, it } from 'vitest';
-import { compareIterates } from '../../src/api/solvers/compareIterates.js';
-import type { Solver } from '../../src/index.js';
-import '../../src/vitest.js';
-import { fminConjugateGradient, fminGradientDescent, tensorFlow } from './otherLibraries.js';
+import { compareIterates } from '../../src/api/solvers/compareIterates.ts';
+import type { Solver } from '../../src/index.ts';
+import '../../src/vitest.ts';
+import { fminConjugateGradient, fminGradientDescent, tensorFlow } from './otherLibraries.ts';
 
 const SEEDS = [1, 2, 3, 4, 5];
 

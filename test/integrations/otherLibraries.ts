@@ -3,7 +3,7 @@ import { execSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Solver, SolverProblem } from '../../src/index.js';
+import type { Solver, SolverProblem } from '../../src/index.ts';
 
 const PACKAGES = ['fmin@0.0.4', '@tensorflow/tfjs-core@4.22.0', '@tensorflow/tfjs-backend-cpu@4.22.0'];
 

@@ -5,10 +5,10 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import '../../src/vitest.js';
-import { theorem } from '../../src/model/reader/theorem.js';
-import { theorems } from '../../theorems/index.js';
-import { emptyFolder, writeText } from '../cli/boundlab.js';
+import '../../src/vitest.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
+import { theorems } from '../../theorems/index.ts';
+import { emptyFolder, writeText } from '../cli/boundlab.ts';
 
 const exact = theorems['gd/convex-last-iterate-exact'];
 /** Returns a user-defined copy of the theorem with another right side. */

@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { BoundlabError } from '../../src/common/errors.js';
-import { CONSTRUCTS, CONTEXTS, type Construct, type Context } from './contexts.js';
+import { BoundlabError } from '../../src/common/errors.ts';
+import { CONSTRUCTS, CONTEXTS, type Construct, type Context } from './contexts.ts';
 
 type ContextName = keyof typeof CONTEXTS;
 

@@ -3,16 +3,16 @@
  */
 
 import { quadratic } from 'boundlab/scenarios';
-import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
-import { worstCase } from '../../src/api/worstCase.js';
-import { on } from '../../src/model/definitions/caseSpec.js';
-import { assumption } from '../../src/model/problems/assumption.js';
-import { theorem } from '../../src/model/reader/theorem.js';
-import { buildSetup } from '../../src/model/simulation/setup/buildSetup.js';
-import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.js';
-import { findViolation } from '../../src/model/simulation/setup/spotCheckCondition.js';
-import { seededStreams } from '../../src/numerics/random.js';
-import { stated, type TestText } from '../support/stated.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.ts';
+import { worstCase } from '../../src/api/worstCase.ts';
+import { on } from '../../src/model/definitions/caseSpec.ts';
+import { assumption } from '../../src/model/problems/assumption.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
+import { buildSetup } from '../../src/model/simulation/setup/buildSetup.ts';
+import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.ts';
+import { findViolation } from '../../src/model/simulation/setup/spotCheckCondition.ts';
+import { seededStreams } from '../../src/numerics/random.ts';
+import { stated, type TestText } from '../support/stated.ts';
 
 type Vector = readonly number[];
 /** The iterates of a run. A construct without an index is about the iterate number k. */

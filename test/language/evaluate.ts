@@ -3,9 +3,9 @@
 import { on, theorem } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { expect } from 'vitest';
-import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.js';
-import { BoundlabError } from '../../src/common/errors.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
+import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.ts';
+import { BoundlabError } from '../../src/common/errors.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 

@@ -5,9 +5,9 @@
 
 import { quadratic } from 'boundlab/scenarios';
 import * as fc from 'fast-check';
-import { on } from '../../src/model/definitions/caseSpec.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import { theorem } from '../../src/model/reader/theorem.js';
+import { on } from '../../src/model/definitions/caseSpec.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
 
 /**
  * The iterate x, a vector state m, a scalar state s, a vector y of one iteration, the parameters a and b, the indices i

@@ -6,23 +6,23 @@
 
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { BoundlabError } from '../../src/common/errors.js';
-import { referenceSides } from '../../src/engines/testing/reference/recompute.js';
-import { unfold } from '../../src/language/ir/formula.js';
-import type { Expr, Variable } from '../../src/language/ir/nodes.js';
-import { expressionsOf, labelledKey, targetsOf } from '../../src/language/ir/traverse.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import { parseReading } from '../../src/model/reader/parts/parseReading.js';
-import type { Precision } from '../../src/model/simulation/arithmetics.js';
-import { comparer } from '../../src/model/simulation/compare/compare.js';
-import { prepare } from '../../src/model/simulation/run/prepareRuns.js';
-import { rowScope } from '../../src/model/simulation/run/rowScope.js';
-import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.js';
-import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../src/numerics/random.js';
-import { library } from '../support/library.js';
-import { byTier } from '../support/tiers.js';
-import { aboutData, aboutRuns, ITERATIONS, type Names, notations, STANDARD, templates, textOf } from './generators.js';
+import { BoundlabError } from '../../src/common/errors.ts';
+import { referenceSides } from '../../src/engines/testing/reference/recompute.ts';
+import { unfold } from '../../src/language/ir/formula.ts';
+import type { Expr, Variable } from '../../src/language/ir/nodes.ts';
+import { expressionsOf, labelledKey, targetsOf } from '../../src/language/ir/traverse.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import { parseReading } from '../../src/model/reader/parts/parseReading.ts';
+import type { Precision } from '../../src/model/simulation/arithmetics.ts';
+import { comparer } from '../../src/model/simulation/compare/compare.ts';
+import { prepare } from '../../src/model/simulation/run/prepareRuns.ts';
+import { rowScope } from '../../src/model/simulation/run/rowScope.ts';
+import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.ts';
+import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../src/numerics/random.ts';
+import { library } from '../support/library.ts';
+import { byTier } from '../support/tiers.ts';
+import { aboutData, aboutRuns, ITERATIONS, type Names, notations, STANDARD, templates, textOf } from './generators.ts';
 
 const runs = (gate: number) => ({ numRuns: byTier({ gate, release: 10 * gate }) });
 

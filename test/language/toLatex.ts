@@ -1,11 +1,11 @@
 /** Typesets the text of a formula. */
 
-import { parseFormula } from '../../src/language/check/formula.js';
-import { latexOf } from '../../src/language/print/latex.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import { wholeLatex } from '../../src/output/statement/claimTerms.js';
-import { typesetTheorem } from '../../src/output/statement/typesetTheorem.js';
-import { library } from '../support/library.js';
+import { parseFormula } from '../../src/language/check/formula.ts';
+import { latexOf } from '../../src/language/print/latex.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import { wholeLatex } from '../../src/output/statement/claimTerms.ts';
+import { typesetTheorem } from '../../src/output/statement/typesetTheorem.ts';
+import { library } from '../support/library.ts';
 
 export const toLatex = (text: string): string => latexOf(parseFormula(text));
 

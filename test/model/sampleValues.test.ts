@@ -1,19 +1,19 @@
 /** Pins the sample values in the docstrings of the central types, and in docs/contributing/architecture.md. */
 
 import { expect, it } from 'vitest';
-import { Affine } from '../../src/engines/pep/gram/affine.js';
-import { formulaText } from '../../src/language/print/formula.js';
-import { parseExpression } from '../../src/language/syntax/parser.js';
-import { preciseField } from '../../src/model/simulation/arithmetics.js';
-import { comparisonRecords } from '../../src/model/simulation/compare/comparisonRecords.js';
-import { effortOf } from '../../src/model/simulation/effort.js';
-import { TestRunner } from '../../src/model/simulation/run/testRunner.js';
-import { buildSetup } from '../../src/model/simulation/setup/buildSetup.js';
-import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.js';
-import { scenarioLabel } from '../../src/model/simulation/setup/testCase.js';
-import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { floatField } from '../../src/numerics/spaces/float64.js';
-import { library } from '../support/library.js';
+import { Affine } from '../../src/engines/pep/gram/affine.ts';
+import { formulaText } from '../../src/language/print/formula.ts';
+import { parseExpression } from '../../src/language/syntax/parser.ts';
+import { preciseField } from '../../src/model/simulation/arithmetics.ts';
+import { comparisonRecords } from '../../src/model/simulation/compare/comparisonRecords.ts';
+import { effortOf } from '../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../src/model/simulation/run/testRunner.ts';
+import { buildSetup } from '../../src/model/simulation/setup/buildSetup.ts';
+import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.ts';
+import { scenarioLabel } from '../../src/model/simulation/setup/testCase.ts';
+import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { floatField } from '../../src/numerics/spaces/float64.ts';
+import { library } from '../support/library.ts';
 
 const ID = 'sgd/bottou-curtis-nocedal-decaying';
 const theorem = library.theorems[ID];

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { Arena } from '../../src/numerics/arena.js';
-import { type Kernels, plainKernels } from '../../src/numerics/kernels.js';
+import { Arena } from '../../src/numerics/arena.ts';
+import { type Kernels, plainKernels } from '../../src/numerics/kernels.ts';
 
 const { WebAssembly: webAssembly } = globalThis as unknown as { WebAssembly: { validate(bytes: Uint8Array): boolean } };
 const MEGABYTE = 1 << 20;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { precise } from '../../src/numerics/arithmetic.js';
+import { precise } from '../../src/numerics/arithmetic.ts';
 
 describe('precise', () => {
   it('takes a double as exactly that double', async () => {

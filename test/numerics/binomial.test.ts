@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { binomial } from '../../src/numerics/binomial.js';
+import { binomial } from '../../src/numerics/binomial.ts';
 
 const law = fc.record({ n: fc.integer({ min: 1, max: 200 }), p: fc.double({ min: 0.001, max: 0.999, noNaN: true }) });
 

@@ -2,7 +2,7 @@
 import { Decimal } from 'decimal.js';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decimalFunctions } from '../../src/numerics/decimalFunctions.js';
+import { decimalFunctions } from '../../src/numerics/decimalFunctions.ts';
 
 describe.each([
   { precision: 60, rounding: Decimal.ROUND_HALF_EVEN },

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Arithmetic, float64 } from '../../src/numerics/arithmetic.js';
-import { Enclosures, UNDECIDED, VARIABLES } from '../../src/numerics/enclosures.js';
+import { type Arithmetic, float64 } from '../../src/numerics/arithmetic.ts';
+import { Enclosures, UNDECIDED, VARIABLES } from '../../src/numerics/enclosures.ts';
 
 const [s, t] = VARIABLES;
 

@@ -1,12 +1,12 @@
 /** Compares the SIMD gradients of separable functions with their plain JavaScript. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ABSOLUTE, DENTED, SOFT_ABSOLUTE, SQUARE, spectralObjective } from '../../scenarios/large/shared/shapes.js';
-import { piecewiseQuadratic } from '../../src/model/problems/functions/piecewiseQuadratic.js';
-import { separable } from '../../src/model/problems/functions/ridges.js';
-import type { Objective } from '../../src/model/problems/problem.js';
-import { sharedArena } from '../../src/numerics/arena.js';
-import { type Kernels, plainKernels } from '../../src/numerics/kernels.js';
+import { ABSOLUTE, DENTED, SOFT_ABSOLUTE, SQUARE, spectralObjective } from '../../scenarios/large/shared/shapes.ts';
+import { piecewiseQuadratic } from '../../src/model/problems/functions/piecewiseQuadratic.ts';
+import { separable } from '../../src/model/problems/functions/ridges.ts';
+import type { Objective } from '../../src/model/problems/problem.ts';
+import { sharedArena } from '../../src/numerics/arena.ts';
+import { type Kernels, plainKernels } from '../../src/numerics/kernels.ts';
 
 /** Sevenths are not exact in float64, and often hit 0, 1 and the knots. */
 const number = fc.integer({ min: -30, max: 30 }).map((n) => n / 7);

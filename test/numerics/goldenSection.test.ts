@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { goldenSection } from '../../src/numerics/goldenSection.js';
+import { goldenSection } from '../../src/numerics/goldenSection.ts';
 
 it('finds a kink to the requested resolution, or the nearest end of the interval', async () => {
   await fc.assert(

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseFormula } from '../../src/language/check/formula.js';
-import { compile } from '../../src/language/ir/formula.js';
-import { functions } from '../../src/language/ir/functions.js';
-import { type Arithmetic, decimals } from '../../src/numerics/arithmetic.js';
-import { IntervalTooWide, intervals } from '../../src/numerics/intervals.js';
+import { parseFormula } from '../../src/language/check/formula.ts';
+import { compile } from '../../src/language/ir/formula.ts';
+import { functions } from '../../src/language/ir/functions.ts';
+import { type Arithmetic, decimals } from '../../src/numerics/arithmetic.ts';
+import { IntervalTooWide, intervals } from '../../src/numerics/intervals.ts';
 
 const COARSE = intervals(12);
 const REFERENCE = decimals(100);

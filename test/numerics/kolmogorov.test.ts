@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { kolmogorov } from '../../src/numerics/kolmogorov.js';
+import { kolmogorov } from '../../src/numerics/kolmogorov.ts';
 
 describe('kolmogorov', () => {
   it('is 2t - 1 for one draw, and (2t - 1/2)(...) for two', () => {

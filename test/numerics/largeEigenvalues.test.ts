@@ -1,8 +1,8 @@
 /** Tests the eigenvalues of the large mixing matrices that the search builds. */
 import { expect, it } from 'vitest';
-import { workDone } from '../../src/common/work.js';
-import { floatField } from '../../src/numerics/spaces/float64.js';
-import { symmetricEigenvalues } from '../../src/numerics/spaces/matrixFunctions.js';
+import { workDone } from '../../src/common/work.ts';
+import { floatField } from '../../src/numerics/spaces/float64.ts';
+import { symmetricEigenvalues } from '../../src/numerics/spaces/matrixFunctions.ts';
 
 const NODES = Array.from({ length: 64 }, (_, i) => i);
 

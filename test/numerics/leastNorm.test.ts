@@ -1,8 +1,8 @@
 import { Matrix } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { apply, outer } from '../../src/model/library/computations/matrices.js';
-import { leastNorm } from '../../src/numerics/leastNorm.js';
-import { pseudoInverse } from '../support/pseudoInverse.js';
+import { apply, outer } from '../../src/model/library/computations/matrices.ts';
+import { leastNorm } from '../../src/numerics/leastNorm.ts';
+import { pseudoInverse } from '../support/pseudoInverse.ts';
 
 /** The SVD of ml-matrix 6.15 does not terminate on v v'. */
 const v = [

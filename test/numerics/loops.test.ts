@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Arena } from '../../src/numerics/arena.js';
-import type { LoopEntry, Program } from '../../src/numerics/loops.js';
+import { Arena } from '../../src/numerics/arena.ts';
+import type { LoopEntry, Program } from '../../src/numerics/loops.ts';
 
 type Formula = LoopEntry<number, number>;
 

@@ -2,16 +2,16 @@
 import * as fc from 'fast-check';
 import { Matrix } from 'ml-matrix';
 import { expect, it } from 'vitest';
-import { eigenvalues, sum, tabulate } from '../../src/math.js';
-import { metropolis, withRandomMatchings } from '../../src/model/problems/functions/mixingMatrix.js';
+import { eigenvalues, sum, tabulate } from '../../src/math.ts';
+import { metropolis, withRandomMatchings } from '../../src/model/problems/functions/mixingMatrix.ts';
 import {
   drawMixingMatrix,
   expectedSquare,
   MEAN_RATE,
   matchingOf,
   optimizeRates,
-} from '../../src/numerics/matchings.js';
-import { floatField } from '../../src/numerics/spaces/float64.js';
+} from '../../src/numerics/matchings.ts';
+import { floatField } from '../../src/numerics/spaces/float64.ts';
 
 const graph = (n: number, isLink: (i: number, j: number) => boolean): number[][] =>
   tabulate(n, (i) => tabulate(n, (j) => (i !== j && isLink(Math.min(i, j), Math.max(i, j)) ? 1 / n : 0)));

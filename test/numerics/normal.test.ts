@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { normalCdf } from '../../src/numerics/normal.js';
+import { normalCdf } from '../../src/numerics/normal.ts';
 
 describe('normalCdf', () => {
   // Tables of the normal distribution: Abramowitz & Stegun, Handbook of mathematical functions, table 26.1.

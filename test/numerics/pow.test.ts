@@ -2,7 +2,7 @@
 import { Decimal } from 'decimal.js';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pow } from '../../src/numerics/pow.js';
+import { pow } from '../../src/numerics/pow.ts';
 
 const Precise = Decimal.clone({ precision: 40 });
 const precise = (x: number): Decimal => new Precise(x.toPrecision(60));

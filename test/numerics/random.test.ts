@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hash, memberStream, seededStreams, stream, streamsByRun } from '../../src/numerics/random.js';
+import { hash, memberStream, seededStreams, stream, streamsByRun } from '../../src/numerics/random.ts';
 
 /** xoroshiro128+ in 64 bits (Blackman & Vigna 2018, constants 24, 16, 37), the low half of each output. */
 function* reference(path: readonly (string | number)[]): Generator<number> {

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { stream } from '../../src/numerics/random.js';
-import { moments, tailIndex } from '../../src/numerics/sampleMoments.js';
-import { laws } from '../engines/testing/statistics/laws.js';
+import { stream } from '../../src/numerics/random.ts';
+import { moments, tailIndex } from '../../src/numerics/sampleMoments.ts';
+import { laws } from '../engines/testing/statistics/laws.ts';
 
 fc.configureGlobal({ seed: 1 });
 

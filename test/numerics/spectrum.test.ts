@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { slowestMode } from '../../src/numerics/spectrum.js';
-import { expectClose } from '../support/expectClose.js';
+import { slowestMode } from '../../src/numerics/spectrum.ts';
+import { expectClose } from '../support/expectClose.ts';
 
 const rows = (text: string): number[][] => text.split(';').map((row) => row.trim().split(' ').map(Number));
 /** The gossip matrix of two nodes. */

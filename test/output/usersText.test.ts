@@ -1,7 +1,7 @@
 /** Tests that a user's text stays text in an image and in a spreadsheet. */
 import { expect, it } from 'vitest';
-import { csvText } from '../../src/output/format/csv.js';
-import { text } from '../../src/output/plots/svgText.js';
+import { csvText } from '../../src/output/format/csv.ts';
+import { text } from '../../src/output/plots/svgText.ts';
 
 it('writes no formula into a CSV file, and keeps negative numbers', () => {
   expect(csvText([['=1+1', '@a\nb', -1, 'a, b', null]])).toBe(`"'=1+1","'@a\nb",-1,"a, b",\n`);

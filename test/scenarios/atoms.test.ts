@@ -1,13 +1,13 @@
 /** Tests the noise whose values and probabilities the search moves. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { atoms } from '../../scenarios/noise/atoms.js';
-import { testAssumption } from '../../src/model/simulation/cases/validateScenario.js';
-import { enumeratePaths, pathWeight } from '../../src/model/simulation/enumerate.js';
-import { type Stream, stream } from '../../src/numerics/random.js';
-import { floatField } from '../../src/numerics/spaces/float64.js';
-import { buildAlone } from '../support/buildAlone.js';
-import { library } from '../support/library.js';
+import { atoms } from '../../scenarios/noise/atoms.ts';
+import { testAssumption } from '../../src/model/simulation/cases/validateScenario.ts';
+import { enumeratePaths, pathWeight } from '../../src/model/simulation/enumerate.ts';
+import { type Stream, stream } from '../../src/numerics/random.ts';
+import { floatField } from '../../src/numerics/spaces/float64.ts';
+import { buildAlone } from '../support/buildAlone.ts';
+import { library } from '../support/library.ts';
 
 const between = (min: number, max: number) => fc.double({ min, max, noNaN: true });
 const instances = fc.record({

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { identity } from '../../scenarios/compressors/identity.js';
-import { qsgd } from '../../scenarios/compressors/qsgd.js';
-import { randomK, scaledRandomK } from '../../scenarios/compressors/random-k.js';
-import { scaledSign } from '../../scenarios/compressors/scaled-sign.js';
-import { qsgdOutcomes } from '../../scenarios/compressors/shared/qsgdOutcomes.js';
-import { topK } from '../../scenarios/compressors/top-k.js';
-import { isotropicQuadratic } from '../../scenarios/distributed/isotropic.js';
-import { sample } from '../../src/model/problems/generators.js';
-import type { Compressor, Problem } from '../../src/model/problems/problem.js';
-import type { Scenario } from '../../src/model/problems/scenario.js';
-import { enumeratePaths } from '../../src/model/simulation/enumerate.js';
-import { precise } from '../../src/numerics/arithmetic.js';
-import { type Stream, stream } from '../../src/numerics/random.js';
-import { floatField } from '../../src/numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { expectClose } from '../support/expectClose.js';
+import { identity } from '../../scenarios/compressors/identity.ts';
+import { qsgd } from '../../scenarios/compressors/qsgd.ts';
+import { randomK, scaledRandomK } from '../../scenarios/compressors/random-k.ts';
+import { scaledSign } from '../../scenarios/compressors/scaled-sign.ts';
+import { qsgdOutcomes } from '../../scenarios/compressors/shared/qsgdOutcomes.ts';
+import { topK } from '../../scenarios/compressors/top-k.ts';
+import { isotropicQuadratic } from '../../scenarios/distributed/isotropic.ts';
+import { sample } from '../../src/model/problems/generators.ts';
+import type { Compressor, Problem } from '../../src/model/problems/problem.ts';
+import type { Scenario } from '../../src/model/problems/scenario.ts';
+import { enumeratePaths } from '../../src/model/simulation/enumerate.ts';
+import { precise } from '../../src/numerics/arithmetic.ts';
+import { type Stream, stream } from '../../src/numerics/random.ts';
+import { floatField } from '../../src/numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.ts';
+import { expectClose } from '../support/expectClose.ts';
 
 const families = { identity, topK, randomK, scaledRandomK, scaledSign, qsgd } as unknown as Record<string, Scenario>;
 const problem = (dim: number): Problem => ({

@@ -1,6 +1,6 @@
 /** Tests that a report can print the function of every scenario. */
 import { expect, it } from 'vitest';
-import { scenarios } from '../../scenarios/index.js';
+import { scenarios } from '../../scenarios/index.ts';
 
 it('has a formula for every objective', () => {
   const lacking = Object.entries(scenarios).filter(([, { axis, formula }]) => axis === 'objective' && !formula);

@@ -3,16 +3,16 @@
  */
 
 import { expect, it } from 'vitest';
-import { check } from '../../src/index.js';
-import { sample } from '../../src/model/problems/generators.js';
-import type { Objective, Problem } from '../../src/model/problems/problem.js';
-import { preciseField } from '../../src/model/simulation/arithmetics.js';
-import { hessianAt, impliesHessian } from '../../src/model/simulation/dense/hessian.js';
-import { floatField } from '../../src/numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../src/numerics/spaces/space.js';
-import { library } from '../support/library.js';
-import { stated } from '../support/stated.js';
-import { byTier } from '../support/tiers.js';
+import { check } from '../../src/index.ts';
+import { sample } from '../../src/model/problems/generators.ts';
+import type { Objective, Problem } from '../../src/model/problems/problem.ts';
+import { preciseField } from '../../src/model/simulation/arithmetics.ts';
+import { hessianAt, impliesHessian } from '../../src/model/simulation/dense/hessian.ts';
+import { floatField } from '../../src/numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../src/numerics/spaces/space.ts';
+import { library } from '../support/library.ts';
+import { stated } from '../support/stated.ts';
+import { byTier } from '../support/tiers.ts';
 
 const DRAWS = byTier({ gate: 2, release: 20 });
 const A = preciseField;

@@ -1,20 +1,20 @@
 /** Compares the constants of noise, networks, mini-batches and workers with their true values, from both sides. */
 import { describe, expect, it } from 'vitest';
-import { certifyModel } from '../../src/engines/data/constants.js';
-import { buildModel, type ModelOptions } from '../../src/engines/data/model.js';
-import { datasetFromArrays } from '../../src/engines/data/reading/arrays.js';
-import { certifyWorkers } from '../../src/engines/data/workers.js';
-import { BATCH_SIZE, dataProblem, population } from '../../src/engines/reproduce/problem/dataProblem.js';
-import { miniBatches } from '../../src/engines/reproduce/problem/miniBatches.js';
-import { addScaled, mean, norm, tabulate } from '../../src/math.js';
-import { diagonalQuadratic } from '../../src/model/problems/functions/diagonalQuadratic.js';
-import { normBounds, varianceBounds } from '../../src/model/problems/functions/noiseFacts.js';
-import type { Network, Noise, Problem } from '../../src/model/problems/problem.js';
-import { enumeratePaths } from '../../src/model/simulation/enumerate.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { stream } from '../../src/numerics/random.js';
-import { floatField } from '../../src/numerics/spaces/float64.js';
-import { library } from '../support/library.js';
+import { certifyModel } from '../../src/engines/data/constants.ts';
+import { buildModel, type ModelOptions } from '../../src/engines/data/model.ts';
+import { datasetFromArrays } from '../../src/engines/data/reading/arrays.ts';
+import { certifyWorkers } from '../../src/engines/data/workers.ts';
+import { BATCH_SIZE, dataProblem, population } from '../../src/engines/reproduce/problem/dataProblem.ts';
+import { miniBatches } from '../../src/engines/reproduce/problem/miniBatches.ts';
+import { addScaled, mean, norm, tabulate } from '../../src/math.ts';
+import { diagonalQuadratic } from '../../src/model/problems/functions/diagonalQuadratic.ts';
+import { normBounds, varianceBounds } from '../../src/model/problems/functions/noiseFacts.ts';
+import type { Network, Noise, Problem } from '../../src/model/problems/problem.ts';
+import { enumeratePaths } from '../../src/model/simulation/enumerate.ts';
+import { plainKernels } from '../../src/numerics/kernels.ts';
+import { stream } from '../../src/numerics/random.ts';
+import { floatField } from '../../src/numerics/spaces/float64.ts';
+import { library } from '../support/library.ts';
 
 const about = (value: number) => expect.closeTo(value, 5);
 

@@ -1,12 +1,12 @@
 /** Tests the constants of the large scenarios where the general audits, which use small instances, do not reach. */
 import { expect, it } from 'vitest';
-import { DENTED, DENTED_SLOPE } from '../../scenarios/large/shared/shapes.js';
-import { scenarioCombinations } from '../../src/model/simulation/cases/scenarioCombinations.js';
-import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { realEigenvalues } from '../../src/numerics/spectrum.js';
-import { plantedRidgeLogistic, uniformRing } from '../../src/scenarios.js';
-import { library } from '../support/library.js';
+import { DENTED, DENTED_SLOPE } from '../../scenarios/large/shared/shapes.ts';
+import { scenarioCombinations } from '../../src/model/simulation/cases/scenarioCombinations.ts';
+import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { plainKernels } from '../../src/numerics/kernels.ts';
+import { realEigenvalues } from '../../src/numerics/spectrum.ts';
+import { plantedRidgeLogistic, uniformRing } from '../../src/scenarios.ts';
+import { library } from '../support/library.ts';
 
 it('certifies the bound on the derivative of the dented shape', () => {
   // The derivative is odd and 3-Lipschitz. Beyond 10 it is at most 1 + 2/u^3.

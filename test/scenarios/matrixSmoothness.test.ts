@@ -1,16 +1,16 @@
 /** Tests the smoothness constants that the scenarios of matrices state for the spectral norm. */
 import { expect, it } from 'vitest';
-import { matrixCosines } from '../../scenarios/matrices/matrix-cosines.js';
-import { matrixRegression } from '../../scenarios/matrices/matrix-regression.js';
-import { saturatingDistance } from '../../scenarios/matrices/saturating-distance.js';
-import { huberOfTrace } from '../../scenarios/matrices/trace.js';
-import { weightedRows } from '../../scenarios/matrices/weighted-rows.js';
-import { oraclesOf } from '../../src/engines/solvers/plainOracles.js';
-import { sample } from '../../src/model/problems/generators.js';
-import type { Problem } from '../../src/model/problems/problem.js';
-import type { Scenario } from '../../src/model/problems/scenario.js';
-import { stream } from '../../src/numerics/random.js';
-import { plainDecomposition } from '../../src/numerics/spaces/singularValues.js';
+import { matrixCosines } from '../../scenarios/matrices/matrix-cosines.ts';
+import { matrixRegression } from '../../scenarios/matrices/matrix-regression.ts';
+import { saturatingDistance } from '../../scenarios/matrices/saturating-distance.ts';
+import { huberOfTrace } from '../../scenarios/matrices/trace.ts';
+import { weightedRows } from '../../scenarios/matrices/weighted-rows.ts';
+import { oraclesOf } from '../../src/engines/solvers/plainOracles.ts';
+import { sample } from '../../src/model/problems/generators.ts';
+import type { Problem } from '../../src/model/problems/problem.ts';
+import type { Scenario } from '../../src/model/problems/scenario.ts';
+import { stream } from '../../src/numerics/random.ts';
+import { plainDecomposition } from '../../src/numerics/spaces/singularValues.ts';
 
 const families = { matrixCosines, matrixRegression, saturatingDistance, huberOfTrace, weightedRows };
 

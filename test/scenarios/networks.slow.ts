@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { complete } from '../../scenarios/networks/complete.js';
-import { pair } from '../../scenarios/networks/pair.js';
-import { path } from '../../scenarios/networks/path.js';
-import { randomGraph } from '../../scenarios/networks/random-graph.js';
-import { ring } from '../../scenarios/networks/ring.js';
-import { star } from '../../scenarios/networks/star.js';
-import { torus } from '../../scenarios/networks/torus.js';
-import { sample } from '../../src/model/problems/generators.js';
-import type { Network } from '../../src/model/problems/problem.js';
-import type { Scenario } from '../../src/model/problems/scenario.js';
-import { stream } from '../../src/numerics/random.js';
-import { realEigenvalues } from '../../src/numerics/spectrum.js';
-import { expectClose } from '../support/expectClose.js';
+import { complete } from '../../scenarios/networks/complete.ts';
+import { pair } from '../../scenarios/networks/pair.ts';
+import { path } from '../../scenarios/networks/path.ts';
+import { randomGraph } from '../../scenarios/networks/random-graph.ts';
+import { ring } from '../../scenarios/networks/ring.ts';
+import { star } from '../../scenarios/networks/star.ts';
+import { torus } from '../../scenarios/networks/torus.ts';
+import { sample } from '../../src/model/problems/generators.ts';
+import type { Network } from '../../src/model/problems/problem.ts';
+import type { Scenario } from '../../src/model/problems/scenario.ts';
+import { stream } from '../../src/numerics/random.ts';
+import { realEigenvalues } from '../../src/numerics/spectrum.ts';
+import { expectClose } from '../support/expectClose.ts';
 
 const families = { complete, pair, path, randomGraph, ring, star, torus } as unknown as Record<string, Scenario>;
 const drawn = (scenario: Scenario, count = 100): Network[] =>

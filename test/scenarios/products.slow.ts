@@ -1,8 +1,8 @@
 /** Tests claims about composite finite sums, for which only products provide test problems. */
 import { describe, expect, it } from 'vitest';
-import { check } from '../../src/api/check.js';
-import { stated } from '../support/stated.js';
-import { byTier } from '../support/tiers.js';
+import { check } from '../../src/api/check.ts';
+import { stated } from '../support/stated.ts';
+import { byTier } from '../support/tiers.ts';
 
 describe.each(byTier({ gate: [1], release: [1, 2, 3] }))('the bound of proximal SGD, with seed %i', (seed) => {
   it.each([

@@ -1,13 +1,13 @@
 /** Tests the coverage, the sizes and the formulas of products. `survey/scenarios.slow.ts` audits their constants. */
 
 import { describe, expect, it } from 'vitest';
-import { CELLS, findGaps } from '../../bench/search/combinations.js';
-import { products } from '../../scenarios/products/products.js';
-import { requirement } from '../../src/model/problems/assumption.js';
-import { sample } from '../../src/model/problems/generators.js';
-import { candidates } from '../../src/model/simulation/setup/registry.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { library } from '../support/library.js';
+import { CELLS, findGaps } from '../../bench/search/combinations.ts';
+import { products } from '../../scenarios/products/products.ts';
+import { requirement } from '../../src/model/problems/assumption.ts';
+import { sample } from '../../src/model/problems/generators.ts';
+import { candidates } from '../../src/model/simulation/setup/registry.ts';
+import { plainKernels } from '../../src/numerics/kernels.ts';
+import { library } from '../support/library.ts';
 
 describe('the grid of ordinary assumptions', () => {
   it('has gaps only for online problems', () => {

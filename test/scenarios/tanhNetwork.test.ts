@@ -1,10 +1,10 @@
 /** Searches for weights at which the tanh network exceeds a certified constant. */
 
 import { expect, it } from 'vitest';
-import { tanhNetwork } from '../../scenarios/non-convex/tanh-network.js';
-import type { Objective, Problem } from '../../src/model/problems/problem.js';
-import { plainKernels } from '../../src/numerics/kernels.js';
-import { stream } from '../../src/numerics/random.js';
+import { tanhNetwork } from '../../scenarios/non-convex/tanh-network.ts';
+import type { Objective, Problem } from '../../src/model/problems/problem.ts';
+import { plainKernels } from '../../src/numerics/kernels.ts';
+import { stream } from '../../src/numerics/random.ts';
 
 /** Two contradicting examples, of the length 5 before they are scaled. */
 const ROWS = [

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 
-const { readBibliography } = await import(new URL('../../scripts/build/bibliography.mjs', import.meta.url).href);
+const { readBibliography } = await import(new URL('../../scripts/build/bibliography.ts', import.meta.url).href);
 
 const folder = mkdtempSync(join(tmpdir(), 'boundlab-bibliography-'));
 afterAll(() => rmSync(folder, { recursive: true }));

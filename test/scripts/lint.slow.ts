@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { emptyFolder, writeText } from '../cli/boundlab.js';
-import { read } from '../docs/pages.js';
+import { emptyFolder, writeText } from '../cli/boundlab.ts';
+import { read } from '../docs/pages.ts';
 
 const BIOME = fileURLToPath(new URL('../../node_modules/@biomejs/biome/bin/biome', import.meta.url));
 const RULES: string[] = JSON.parse(read('biome.json')).plugins;

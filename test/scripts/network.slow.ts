@@ -1,9 +1,9 @@
 /** Tests that the stored bounds on a network are current, and that they support the sentences about them. */
 import { expect, it } from 'vitest';
 import stored from '../../scenarios/survey/results/network.json' with { type: 'json' };
-import { findDefect, METHODS, measureMethod, networkSvg } from '../../scripts/results/network.js';
-import { read } from '../docs/pages.js';
-import { oneIn } from '../support/tiers.js';
+import { findDefect, METHODS, measureMethod, networkSvg } from '../../scripts/results/network.ts';
+import { read } from '../docs/pages.ts';
+import { oneIn } from '../support/tiers.ts';
 
 const UPDATE = 'run npm run update -- network';
 
@@ -36,7 +36,7 @@ it.each(oneIn(4, cases, ([name]) => name))('recomputes one case of %s', (name, e
 it('draws the stored table in the figure and in the notebook', async () => {
   expect(read('docs/network.svg'), UPDATE).toBe(networkSvg(stored));
   const { cells } = JSON.parse(read('notebooks/bounds-on-a-network.ipynb'));
-  const { withStoredImage } = await import(new URL('../../scripts/test/notebookImages.mjs', import.meta.url).href);
+  const { withStoredImage } = await import(new URL('../../scripts/test/notebookImages.ts', import.meta.url).href);
   const { metadata } = withStoredImage({ data: { 'image/svg+xml': networkSvg(stored) } });
   expect(cells[1].outputs[0].metadata).toEqual(metadata);
 });

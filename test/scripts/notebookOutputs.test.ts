@@ -2,8 +2,8 @@
 import { Resvg } from '@resvg/resvg-js';
 import { expect, it } from 'vitest';
 
-const { cellErrors } = await import(new URL('../../scripts/test/cellErrors.mjs', import.meta.url).href);
-const { withStoredImage } = await import(new URL('../../scripts/test/notebookImages.mjs', import.meta.url).href);
+const { cellErrors } = await import(new URL('../../scripts/test/cellErrors.ts', import.meta.url).href);
+const { withStoredImage } = await import(new URL('../../scripts/test/notebookImages.ts', import.meta.url).href);
 
 it.each([
   [{ data: { 'image/svg+xml': ['<text>violated; n = 1</text>'] } }, [], 1],

@@ -5,7 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { IS_POSIX } from '../support/platform.js';
+import { IS_POSIX } from '../support/platform.ts';
 
 const jupyter = spawnSync('jupyter', ['nbconvert', '--version']).status === 0;
 if (!jupyter) console.log('no jupyter with nbconvert: notebooks are not executed');
@@ -33,14 +33,14 @@ const code = (source: string): Cell =>
 function execute(...cells: Cell[]): { status: number | null; stdout: string } {
   const metadata = { kernelspec: { display_name: 'Deno', language: 'typescript', name: 'deno' } };
   writeFileSync(join(folder, 'small.ipynb'), JSON.stringify({ cells, metadata, nbformat: 4, nbformat_minor: 5 }));
-  const args = ['scripts/test/notebooks.mjs', '--folder', folder, '--pages', folder];
+  const args = ['scripts/test/notebooks.ts', '--folder', folder, '--pages', folder];
   return spawnSync('node', args, { encoding: 'utf8' });
 }
 
 it.runIf(IS_POSIX)('starts Jupyter in a folder that contains the notebooks and the documentation', () => {
   writeFileSync(join(folder, 'jupyter'), '#!/bin/sh\nls\n', { mode: 0o755 });
   const env = { ...process.env, PATH: `${folder}:${process.env.PATH}` };
-  const { stdout } = spawnSync('node', ['scripts/test/notebooks.mjs', '--open', 'lab'], { env, encoding: 'utf8' });
+  const { stdout } = spawnSync('node', ['scripts/test/notebooks.ts', '--open', 'lab'], { env, encoding: 'utf8' });
   expect(stdout.split('\n')).toEqual(expect.arrayContaining(['docs', 'notebooks']));
 });
 
@@ -62,7 +62,7 @@ describe.runIf(jupyter)('npm run test:external -- notebooks', () => {
 
   it('installs a kernel that Jupyter finds', () => {
     const env = { ...process.env, JUPYTER_DATA_DIR: folder };
-    expect(spawnSync('node', ['scripts/test/notebooks.mjs', '--install-kernel'], { env }).status).toBe(0);
+    expect(spawnSync('node', ['scripts/test/notebooks.ts', '--install-kernel'], { env }).status).toBe(0);
     const { kernelspecs } = JSON.parse(
       spawnSync('jupyter', ['kernelspec', 'list', '--json'], { env }).stdout.toString(),
     );

@@ -2,9 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { read } from '../docs/pages.js';
+import { read } from '../docs/pages.ts';
 
-const SCRIPT = fileURLToPath(new URL('../../scripts/build/notices.mjs', import.meta.url));
+const SCRIPT = fileURLToPath(new URL('../../scripts/build/notices.ts', import.meta.url));
 const notices = read('THIRD_PARTY_NOTICES.md');
 
 it('matches the packages of the current build', () => {

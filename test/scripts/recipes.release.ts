@@ -2,9 +2,9 @@
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { read } from '../docs/pages.js';
-import { IS_POSIX } from '../support/platform.js';
-import { RepositoryCopy } from './repositoryCopy.js';
+import { read } from '../docs/pages.ts';
+import { IS_POSIX } from '../support/platform.ts';
+import { RepositoryCopy } from './repositoryCopy.ts';
 
 const GUIDE = read('CONTRIBUTING.md');
 

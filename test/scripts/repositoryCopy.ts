@@ -14,7 +14,7 @@ import {
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
-import type { Ended } from '../cli/boundlab.js';
+import type { Ended } from '../cli/boundlab.ts';
 
 const NOT_COPIED =
   /^(\.(?!gitignore$).*|node_modules|dist|report|release|docs\/(\.vitepress|reference\/(api|schemas\.md)))$/;

@@ -2,9 +2,9 @@
 import { mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { emptyFolder, writeText } from '../cli/boundlab.js';
+import { emptyFolder, writeText } from '../cli/boundlab.ts';
 
-const { hashFiles, listFiles, stamp } = await import(new URL('../../scripts/build/stamps.mjs', import.meta.url).href);
+const { hashFiles, listFiles, stamp } = await import(new URL('../../scripts/build/stamps.ts', import.meta.url).href);
 
 it.each<[string, boolean, (root: string) => unknown]>([
   ['saving the same text again', true, (root) => writeText(root, 'src/a.ts', 'a')],

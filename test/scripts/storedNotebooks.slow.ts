@@ -4,7 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-const { cellErrors } = await import(new URL('../../scripts/test/cellErrors.mjs', import.meta.url).href);
+const { cellErrors } = await import(new URL('../../scripts/test/cellErrors.ts', import.meta.url).href);
 
 const files = readdirSync('notebooks', { recursive: true, encoding: 'utf8' });
 const notebooks = files.filter((file) => file.endsWith('.ipynb') && !file.includes('.ipynb_checkpoints'));

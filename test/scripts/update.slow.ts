@@ -1,10 +1,10 @@
 /** Tests the parts of `npm run update`. recipes.release.ts runs the command. */
 import { existsSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { ROW_RULES, THEOREM_RULES } from '../../scripts/results/admission.js';
-import { COLUMNS, withCurrentList } from '../../scripts/results/generatedFiles.js';
-import { select } from '../../scripts/results/selection.js';
-import { read } from '../docs/pages.js';
+import { ROW_RULES, THEOREM_RULES } from '../../scripts/results/admission.ts';
+import { COLUMNS, withCurrentList } from '../../scripts/results/generatedFiles.ts';
+import { select } from '../../scripts/results/selection.ts';
+import { read } from '../docs/pages.ts';
 
 it('selects only the rows of a theorem, and the theorems of a row', () => {
   expect(select(['gd/pl-linear'])).toMatchObject({ ids: ['gd/pl-linear'], rows: ['gd'], namedRows: [] });

@@ -1,10 +1,10 @@
-import { fieldOf } from '../../src/model/problems/assumption.js';
-import { sample } from '../../src/model/problems/generators.js';
-import type { Problem } from '../../src/model/problems/problem.js';
-import type { ProblemSetup } from '../../src/model/problems/problemSetup.js';
-import type { Scenario } from '../../src/model/problems/scenario.js';
-import { satisfiesAll } from '../../src/model/simulation/setup/registry.js';
-import { library } from './library.js';
+import { fieldOf } from '../../src/model/problems/assumption.ts';
+import { sample } from '../../src/model/problems/generators.ts';
+import type { Problem } from '../../src/model/problems/problem.ts';
+import type { ProblemSetup } from '../../src/model/problems/problemSetup.ts';
+import type { Scenario } from '../../src/model/problems/scenario.ts';
+import { satisfiesAll } from '../../src/model/simulation/setup/registry.ts';
+import { library } from './library.ts';
 
 /** Returns a problem that has the properties that a noise, a network or a compressor needs. */
 function host({ needs }: Scenario): Problem {

@@ -1,16 +1,16 @@
 /** Evaluates a claim on one run. */
 import { expect } from 'vitest';
-import { reduceToClaim } from '../../src/engines/reproduce/experiment/experiment.js';
-import type { CaseInput } from '../../src/model/definitions/caseSpec.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import { comparer } from '../../src/model/simulation/compare/compare.js';
-import { prepare } from '../../src/model/simulation/run/prepareRuns.js';
-import { rowScope } from '../../src/model/simulation/run/rowScope.js';
-import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.js';
-import { measuredSymbols, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { stream } from '../../src/numerics/random.js';
-import { floatField } from '../../src/numerics/spaces/float64.js';
-import { library } from './library.js';
+import { reduceToClaim } from '../../src/engines/reproduce/experiment/experiment.ts';
+import type { CaseInput } from '../../src/model/definitions/caseSpec.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import { comparer } from '../../src/model/simulation/compare/compare.ts';
+import { prepare } from '../../src/model/simulation/run/prepareRuns.ts';
+import { rowScope } from '../../src/model/simulation/run/rowScope.ts';
+import { resolveDeclaredCase } from '../../src/model/simulation/setup/declaredCase.ts';
+import { measuredSymbols, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { stream } from '../../src/numerics/random.ts';
+import { floatField } from '../../src/numerics/spaces/float64.ts';
+import { library } from './library.ts';
 
 const SEED = 1;
 

@@ -1,11 +1,11 @@
 /** Type-checks single formulas about data, for tests of the functions that take the IR. */
 
-import { Definitions } from '../../src/language/check/definitions.js';
-import { rootScope } from '../../src/language/check/expression.js';
-import { reference, variable } from '../../src/language/ir/build.js';
-import type { Expr, Variable } from '../../src/language/ir/nodes.js';
-import { parseExpression } from '../../src/language/syntax/parser.js';
-import { parseDefinition } from '../../src/language/syntax/statements.js';
+import { Definitions } from '../../src/language/check/definitions.ts';
+import { rootScope } from '../../src/language/check/expression.ts';
+import { reference, variable } from '../../src/language/ir/build.ts';
+import type { Expr, Variable } from '../../src/language/ir/nodes.ts';
+import { parseExpression } from '../../src/language/syntax/parser.ts';
+import { parseDefinition } from '../../src/language/syntax/statements.ts';
 
 const source = (text: string) => ({ text, where: 'test' });
 

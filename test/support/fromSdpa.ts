@@ -1,7 +1,7 @@
 /** Parses the sparse format of SDPA, to test the files that boundlab exports. */
 
-import { BoundlabError } from '../../src/common/errors.js';
-import type { Constraint, Sdp } from '../../src/numerics/sdp/sdp.js';
+import { BoundlabError } from '../../src/common/errors.ts';
+import type { Constraint, Sdp } from '../../src/numerics/sdp/sdp.ts';
 
 /** A text that is not an SDP in SDPA's sparse format. */
 class SdpaError extends BoundlabError {}

@@ -1,4 +1,4 @@
-import type { Method } from '../../src/model/definitions/method.js';
+import type { Method } from '../../src/model/definitions/method.ts';
 
 /** Converts numbers to the float64 parameters of a method, including constant schedules. */
 export function given(method: Method, values: Readonly<Record<string, unknown>>): never {

@@ -1,6 +1,6 @@
 /** Selects the claims of the survey whose curves must meet the rules for a cell. */
 
-import { type GridCell, listCells, listRates } from '../../src/api/survey/rows.js';
+import { type GridCell, listCells, listRates } from '../../src/api/survey/rows.ts';
 
 /** Lists the upper bounds with a curve that lead their cell, or that follow a counterexample there. */
 export function listLeadingRates(rows: readonly string[]): GridCell[] {

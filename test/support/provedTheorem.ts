@@ -1,7 +1,7 @@
 /** The bound of Drori and Teboulle (2014) for gradient descent, with its proof. */
 
-import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.js';
-import { theorem } from '../../src/model/reader/theorem.js';
+import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
 
 export const PROVED_BOUND = 'gap <= L*D^2/(4*k + 2)';
 

@@ -1,6 +1,6 @@
 /** The Moore-Penrose inverse. That of ml-matrix may not terminate on a matrix of deficient rank. */
-import { product, type Rows, transpose } from '../../src/model/library/computations/vectors.js';
-import { plainDecomposition } from '../../src/numerics/spaces/singularValues.js';
+import { product, type Rows, transpose } from '../../src/model/library/computations/vectors.ts';
+import { plainDecomposition } from '../../src/numerics/spaces/singularValues.ts';
 
 export function pseudoInverse(A: Rows): number[][] {
   const { U, values, V } = plainDecomposition(A);

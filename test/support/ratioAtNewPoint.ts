@@ -1,12 +1,12 @@
 /** Compares a formula that `ask` has fitted with the worst case at a point that the fit did not use. */
 
-import { BoundlabError, UnsupportedError } from '../../src/common/errors.js';
-import type { Answer } from '../../src/engines/inference/answer.js';
-import { spaceOf, stated, withNumbers } from '../../src/engines/inference/confirm.js';
-import type { Question } from '../../src/engines/inference/query.js';
-import { agree } from '../../src/engines/inference/regression/samples.js';
-import { sizeLimit } from '../../src/engines/inference/values.js';
-import { answer } from '../../src/engines/pep/worstCase.js';
+import { BoundlabError, UnsupportedError } from '../../src/common/errors.ts';
+import type { Answer } from '../../src/engines/inference/answer.ts';
+import { spaceOf, stated, withNumbers } from '../../src/engines/inference/confirm.ts';
+import type { Question } from '../../src/engines/inference/query.ts';
+import { agree } from '../../src/engines/inference/regression/samples.ts';
+import { sizeLimit } from '../../src/engines/inference/values.ts';
+import { answer } from '../../src/engines/pep/worstCase.ts';
 
 /** The index of the first new point in the sequence of sample points. The fit uses only earlier points. */
 const FIRST_NEW_POINT = 100;

@@ -1,7 +1,7 @@
 /** Restricts the rules for admission to the theorems and rows that `npm run update` lists in BOUNDLAB_ONLY. */
 import { it } from 'vitest';
-import { selectRows } from '../../src/api/survey/rows.js';
-import { library } from './library.js';
+import { selectRows } from '../../src/api/survey/rows.ts';
+import { library } from './library.ts';
 
 const names = process.env.BOUNDLAB_ONLY?.split(' ');
 const isSelected = (name: string): boolean => names?.includes(name) ?? true;

@@ -1,8 +1,8 @@
 /** Prepares each worker process of the tests. */
 import * as fc from 'fast-check';
 import { inject } from 'vitest';
-import { SEED } from './tiers.js';
-import './saveCoverage.js';
+import { SEED } from './tiers.ts';
+import './saveCoverage.ts';
 
 declare module 'vitest' {
   interface ProvidedContext {

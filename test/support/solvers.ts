@@ -1,5 +1,5 @@
 /** Plain solvers, the forms in which they can report their iterates, and a problem of a user. */
-import { Problem, type Solver } from '../../src/index.js';
+import { Problem, type Solver } from '../../src/index.ts';
 
 export const CONVEX = ['convex', 'smooth(L)', 'minimizer'] as const;
 

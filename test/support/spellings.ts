@@ -1,6 +1,6 @@
 /** Respells a printed formula sign by sign, as an author would. It shares no code with the printers. */
 
-import { GREEK } from '../../src/common/greek.js';
+import { GREEK } from '../../src/common/greek.ts';
 
 const tex = String.raw;
 

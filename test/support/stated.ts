@@ -1,8 +1,8 @@
-import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.js';
-import { theorem } from '../../src/model/reader/theorem.js';
-import type { Library } from '../../src/model/simulation/setup/registry.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from './library.js';
+import type { Rules, TheoremSpec } from '../../src/model/reader/fields/theoremSpec.ts';
+import { theorem } from '../../src/model/reader/theorem.ts';
+import type { Library } from '../../src/model/simulation/setup/registry.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from './library.ts';
 
 /** The definition of a theorem with plain strings as assumptions and sources, for tests that assemble them. */
 export type TestText = Omit<TheoremSpec<Rules>, 'assumes' | 'source'> & {

@@ -1,6 +1,6 @@
 /** Tests the samples of the gate. */
 import { expect, it } from 'vitest';
-import { byTier, oneIn } from './tiers.js';
+import { byTier, oneIn } from './tiers.ts';
 
 const names = Array.from({ length: 1000 }, (_, i) => `case ${i}`);
 

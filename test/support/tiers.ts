@@ -1,5 +1,5 @@
 /** Lets a test take fewer cases in the gate than in the release suite; see docs/contributing/development.md. */
-import { hash } from '../../src/numerics/random.js';
+import { hash } from '../../src/numerics/random.ts';
 
 export const isRelease = process.env.BOUNDLAB_RELEASE === '1';
 

@@ -7,16 +7,16 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { InstanceError } from '../../src/common/errors.js';
-import { fieldOf } from '../../src/model/problems/assumption.js';
-import { type InstanceGenerator, type Sizes, sample } from '../../src/model/problems/generators.js';
-import type { Problem } from '../../src/model/problems/problem.js';
-import type { ProblemSetup } from '../../src/model/problems/problemSetup.js';
-import type { Scenario } from '../../src/model/problems/scenario.js';
-import { testAssumption } from '../../src/model/simulation/cases/validateScenario.js';
-import { stream } from '../../src/numerics/random.js';
-import { buildAlone } from '../support/buildAlone.js';
-import { library } from '../support/library.js';
+import { InstanceError } from '../../src/common/errors.ts';
+import { fieldOf } from '../../src/model/problems/assumption.ts';
+import { type InstanceGenerator, type Sizes, sample } from '../../src/model/problems/generators.ts';
+import type { Problem } from '../../src/model/problems/problem.ts';
+import type { ProblemSetup } from '../../src/model/problems/problemSetup.ts';
+import type { Scenario } from '../../src/model/problems/scenario.ts';
+import { testAssumption } from '../../src/model/simulation/cases/validateScenario.ts';
+import { stream } from '../../src/numerics/random.ts';
+import { buildAlone } from '../support/buildAlone.ts';
+import { library } from '../support/library.ts';
 
 type Generator = InstanceGenerator<unknown>;
 

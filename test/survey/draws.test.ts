@@ -1,10 +1,10 @@
 /** Tests that the random problems of the survey's results can fail a claim, and that their count can fail too. */
 import { expect, it } from 'vitest';
-import { testOnRandomProblems } from '../../src/engines/check/randomProblems.js';
-import { theorem } from '../../src/index.js';
-import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../support/library.js';
-import { testDraws } from './results.js';
+import { testOnRandomProblems } from '../../src/engines/check/randomProblems.ts';
+import { theorem } from '../../src/index.ts';
+import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../support/library.ts';
+import { testDraws } from './results.ts';
 
 function onGradientDescent(claim: string) {
   const definition = theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim });

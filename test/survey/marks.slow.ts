@@ -6,16 +6,16 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { findClaim } from '../../src/api/experiments/declaredExperiments.js';
-import { type GridCell, isMethodRow, listCells, listPositions, surveyRows } from '../../src/api/survey/rows.js';
-import { evaluate, freeSymbols } from '../../src/language/ir/formula.js';
-import { wolfeBfgs } from '../../src/methods.js';
-import type { MethodPosition, Restriction, SurveySetting } from '../../src/model/definitions/surveyPosition.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import type { MethodRow } from '../../src/model/reader/fields/surveyRow.js';
-import { formatOverview, formatRowDetails } from '../../src/output/format/surveyRowText.js';
-import { library } from '../support/library.js';
-import { itInSuite, selectedRows } from '../support/selection.js';
+import { findClaim } from '../../src/api/experiments/declaredExperiments.ts';
+import { type GridCell, isMethodRow, listCells, listPositions, surveyRows } from '../../src/api/survey/rows.ts';
+import { evaluate, freeSymbols } from '../../src/language/ir/formula.ts';
+import { wolfeBfgs } from '../../src/methods.ts';
+import type { MethodPosition, Restriction, SurveySetting } from '../../src/model/definitions/surveyPosition.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import type { MethodRow } from '../../src/model/reader/fields/surveyRow.ts';
+import { formatOverview, formatRowDetails } from '../../src/output/format/surveyRowText.ts';
+import { library } from '../support/library.ts';
+import { itInSuite, selectedRows } from '../support/selection.ts';
 
 /** Every column may assume a smooth loss, noise of bounded variance, and the usual network of workers. */
 const STANDING = [

@@ -1,8 +1,8 @@
 /** The survey's results on neural networks and on training. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { measureTopic } from './rates.js';
-import { testResults } from './results.js';
+import { measureTopic } from './rates.ts';
+import { testResults } from './results.ts';
 
 type Bound = (depth: number, constants: { largestWeight: number }) => number;
 

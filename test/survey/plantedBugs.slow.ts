@@ -3,9 +3,9 @@
  * bug.
  */
 import { expect, it } from 'vitest';
-import { BUGS } from '../../bench/plantedBugs/bugs.js';
-import { WITHOUT_IDEA } from '../../bench/plantedBugs/ideas.js';
-import { read } from '../docs/pages.js';
+import { BUGS } from '../../bench/plantedBugs/bugs.ts';
+import { WITHOUT_IDEA } from '../../bench/plantedBugs/ideas.ts';
+import { read } from '../docs/pages.ts';
 
 it.each([...BUGS, ...WITHOUT_IDEA])('can plant the bug that $row $fault', ({ file, correct }) => {
   expect(read(file).split(correct)).toHaveLength(2);

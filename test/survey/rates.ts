@@ -1,13 +1,13 @@
 /** Runs the experiments of the survey that measure a rate. */
 import { expect } from 'vitest';
-import { auditedExperiment, cellExperiment } from '../../src/api/experiments/declaredExperiments.js';
-import { listCells, surveyRows } from '../../src/api/survey/rows.js';
-import type { Experiment } from '../../src/engines/reproduce/experiment/experiment.js';
-import { attainsRate } from '../../src/engines/reproduce/experiment/judgment.js';
-import { judgeRate } from '../../src/engines/reproduce/judge.js';
-import { constantsOf } from '../../src/engines/reproduce/result/setting.js';
-import type { SurveySetting } from '../../src/model/definitions/surveyPosition.js';
-import type { ExperimentSpec } from '../../src/model/reader/fields/experimentSpec.js';
+import { auditedExperiment, cellExperiment } from '../../src/api/experiments/declaredExperiments.ts';
+import { listCells, surveyRows } from '../../src/api/survey/rows.ts';
+import type { Experiment } from '../../src/engines/reproduce/experiment/experiment.ts';
+import { attainsRate } from '../../src/engines/reproduce/experiment/judgment.ts';
+import { judgeRate } from '../../src/engines/reproduce/judge.ts';
+import { constantsOf } from '../../src/engines/reproduce/result/setting.ts';
+import type { SurveySetting } from '../../src/model/definitions/surveyPosition.ts';
+import type { ExperimentSpec } from '../../src/model/reader/fields/experimentSpec.ts';
 
 /** Returns the slopes of the runs and of the bound: exponents, or for a linear rate the logarithms of the factors. */
 export function measure(experiment: Experiment) {

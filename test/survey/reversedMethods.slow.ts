@@ -1,14 +1,14 @@
 /** Tests that the main command fails a convergence cell of a row if a method that the row names is broken. */
 // @module-tag release
 import { expect, it, vi } from 'vitest';
-import { isMethodRow, listPositions, surveyRows } from '../../src/api/survey/rows.js';
-import { listSurveyTasks, runSurveyTask, surveyOutcome } from '../../src/api/survey/survey.js';
-import { MUTANTS, withStep } from '../../src/engines/testing/stages/vacuity.js';
-import type { Method } from '../../src/model/definitions/method.js';
-import type { SurveyPosition } from '../../src/model/definitions/surveyPosition.js';
-import type { MethodRow } from '../../src/model/reader/fields/surveyRow.js';
-import { library } from '../support/library.js';
-import { selectedRows } from '../support/selection.js';
+import { isMethodRow, listPositions, surveyRows } from '../../src/api/survey/rows.ts';
+import { listSurveyTasks, runSurveyTask, surveyOutcome } from '../../src/api/survey/survey.ts';
+import { MUTANTS, withStep } from '../../src/engines/testing/stages/vacuity.ts';
+import type { Method } from '../../src/model/definitions/method.ts';
+import type { SurveyPosition } from '../../src/model/definitions/surveyPosition.ts';
+import type { MethodRow } from '../../src/model/reader/fields/surveyRow.ts';
+import { library } from '../support/library.ts';
+import { selectedRows } from '../support/selection.ts';
 
 const ADVICE =
   'Add to the row a convergence theorem about this method, with an example that refutes the reversed step.';

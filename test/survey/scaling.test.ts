@@ -1,7 +1,7 @@
 /** The survey's results on how the cost or the error scales with the quantity that a method is about. */
 import { expect, it } from 'vitest';
-import { measureCell } from './rates.js';
-import { testResults } from './results.js';
+import { measureCell } from './rates.ts';
+import { testResults } from './results.ts';
 
 it('measures kappa iterations for gradient descent, and their square root with momentum', () => {
   expect(measureCell('gd', 'scaling').fitted).toBeCloseTo(1, 1);

@@ -1,14 +1,14 @@
 /** Shows for each scaling cell a broken version of its method that fails it. */
 import { expect, it } from 'vitest';
-import { cellExperiment } from '../../src/api/experiments/declaredExperiments.js';
-import { runExperiment } from '../../src/api/experiments/reproduceTheorem.js';
-import { listCells } from '../../src/api/survey/rows.js';
-import type { Experiment } from '../../src/engines/reproduce/experiment/experiment.js';
-import * as methods from '../../src/methods.js';
-import { applyChange } from '../../src/model/definitions/applyChange.js';
-import { bindMethod, type Method } from '../../src/model/definitions/method.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import { selectedRows } from '../support/selection.js';
+import { cellExperiment } from '../../src/api/experiments/declaredExperiments.ts';
+import { runExperiment } from '../../src/api/experiments/reproduceTheorem.ts';
+import { listCells } from '../../src/api/survey/rows.ts';
+import type { Experiment } from '../../src/engines/reproduce/experiment/experiment.ts';
+import * as methods from '../../src/methods.ts';
+import { applyChange } from '../../src/model/definitions/applyChange.ts';
+import { bindMethod, type Method } from '../../src/model/definitions/method.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import { selectedRows } from '../support/selection.ts';
 
 type Break = (experiment: Experiment) => Experiment;
 

@@ -1,4 +1,4 @@
 /** Audits the properties and the constants that the scenarios declare. */
-import { auditFacts } from '../support/auditFacts.js';
+import { auditFacts } from '../support/auditFacts.ts';
 
 auditFacts('declared');

@@ -6,17 +6,17 @@ import {
   contractionFactor,
   gossipRound,
   squaredConsensusError,
-} from '../../scenarios/survey/shared/gossip.js';
-import { localEntropyCurvature } from '../../scenarios/survey/shared/localEntropy.js';
-import { asynchronousMeanGap, grawaGradients } from '../../scenarios/survey/shared/workers.js';
-import { on } from '../../src/index.js';
-import { addScaled, dot, meanVector, rows, sum, tabulate } from '../../src/math.js';
-import { metropolis } from '../../src/model/problems/functions/mixingMatrix.js';
-import * as scenarios from '../../src/scenarios.js';
-import { smoothed } from '../../theorems/sharpness/local-entropy-curvature.js';
-import { minimizer } from '../../theorems/stability/shared/minimizer.js';
-import { expectClose, normalNoise, sides } from '../support/claimSides.js';
-import { library } from '../support/library.js';
+} from '../../scenarios/survey/shared/gossip.ts';
+import { localEntropyCurvature } from '../../scenarios/survey/shared/localEntropy.ts';
+import { asynchronousMeanGap, grawaGradients } from '../../scenarios/survey/shared/workers.ts';
+import { on } from '../../src/index.ts';
+import { addScaled, dot, meanVector, rows, sum, tabulate } from '../../src/math.ts';
+import { metropolis } from '../../src/model/problems/functions/mixingMatrix.ts';
+import * as scenarios from '../../src/scenarios.ts';
+import { smoothed } from '../../theorems/sharpness/local-entropy-curvature.ts';
+import { minimizer } from '../../theorems/stability/shared/minimizer.ts';
+import { expectClose, normalNoise, sides } from '../support/claimSides.ts';
+import { library } from '../support/library.ts';
 
 const { theorems } = library;
 

@@ -7,12 +7,12 @@ import { pathToFileURL } from 'node:url';
 import { Command } from 'commander';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { FIELDS, type TheoremForm } from '../../src/web/session/askProtocol.js';
-import { boundlab, writeText } from '../cli/boundlab.js';
-import { PAGES, splitWords, withoutLongSearch } from '../cli/examples.js';
-import { hasChromium, startChromium } from '../support/browser.js';
-import { library } from '../support/library.js';
-import { oneIn } from '../support/tiers.js';
+import { FIELDS, type TheoremForm } from '../../src/web/session/askProtocol.ts';
+import { boundlab, writeText } from '../cli/boundlab.ts';
+import { PAGES, splitWords, withoutLongSearch } from '../cli/examples.ts';
+import { hasChromium, startChromium } from '../support/browser.ts';
+import { library } from '../support/library.ts';
+import { oneIn } from '../support/tiers.ts';
 
 const DOCUMENTED = [
   ...new Set(PAGES.flatMap((text) => text.match(/(?<=^(\$ )?boundlab check ).* --claim .*/gm) ?? [])),

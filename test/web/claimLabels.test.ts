@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { library } from '../../src/api/handbook.js';
-import type { Verdict } from '../../src/engines/testing/verdict/verdict.js';
-import { breaksLabel, tightnessLabel } from '../../src/web/app/claimLabels.js';
-import { claimRecord } from '../../src/web/data/claimRecord.js';
-import { listed } from '../../src/web/data/listed.js';
+import { library } from '../../src/api/handbook.ts';
+import type { Verdict } from '../../src/engines/testing/verdict/verdict.ts';
+import { breaksLabel, tightnessLabel } from '../../src/web/app/claimLabels.ts';
+import { claimRecord } from '../../src/web/data/claimRecord.ts';
+import { listed } from '../../src/web/data/listed.ts';
 
 const ID = 'sgd/minibatch-variance';
 

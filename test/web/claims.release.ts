@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import { library } from '../../src/api/handbook.js';
-import { boundlab } from '../cli/boundlab.js';
-import { hasChromium, startChromium } from '../support/browser.js';
-import { GO } from './inPage.js';
+import { library } from '../../src/api/handbook.ts';
+import { boundlab } from '../cli/boundlab.ts';
+import { hasChromium, startChromium } from '../support/browser.ts';
+import { GO } from './inPage.ts';
 
 vi.setConfig({ testTimeout: 1_200_000 });
 const browser = hasChromium('the claims of the page') ? await startChromium() : undefined;

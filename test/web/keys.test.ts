@@ -1,9 +1,9 @@
 /** Tests that the page depends on neither the wording of a stored result nor the spelling of a number. */
 import { expect, it } from 'vitest';
-import { parseFormula } from '../../src/language/check/formula.js';
-import { isRoundingGuard } from '../../src/output/statement/typesetTheorem.js';
-import { storedResults } from '../../src/web/data/storedSurvey.js';
-import { surveyData } from '../../src/web/data/survey.js';
+import { parseFormula } from '../../src/language/check/formula.ts';
+import { isRoundingGuard } from '../../src/output/statement/typesetTheorem.ts';
+import { storedResults } from '../../src/web/data/storedSurvey.ts';
+import { surveyData } from '../../src/web/data/survey.ts';
 
 it.each([
   ['q >= 1e-12*D', true],

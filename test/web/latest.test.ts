@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Latest } from '../../src/web/latest.js';
+import { Latest } from '../../src/web/latest.ts';
 
 describe('Latest', () => {
   it('processes one item at a time, and then only the newest waiting one', () => {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { decodeBase64, encodeBase64, fromColumns, recordAt, toColumns } from '../../src/web/packing.js';
+import { decodeBase64, encodeBase64, fromColumns, recordAt, toColumns } from '../../src/web/packing.ts';
 
 describe('base64 encoding', () => {
   it("agrees with Node's, and gives any bytes back", async () => {

@@ -9,14 +9,14 @@ import { pathToFileURL } from 'node:url';
 import axe from 'axe-core';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { withChecksumLine } from '../../src/cli/files/checksums.js';
-import { mathml } from '../../src/common/mathml.js';
-import { mathText } from '../../src/common/mathText.js';
-import type { Theorem } from '../../src/model/definitions/theorem.js';
-import { stream } from '../../src/numerics/random.js';
-import { boundlab } from '../cli/boundlab.js';
-import { hasChromium, startChromium } from '../support/browser.js';
-import { byTier, oneIn, SEED } from '../support/tiers.js';
+import { withChecksumLine } from '../../src/cli/files/checksums.ts';
+import { mathml } from '../../src/common/mathml.ts';
+import { mathText } from '../../src/common/mathText.ts';
+import type { Theorem } from '../../src/model/definitions/theorem.ts';
+import { stream } from '../../src/numerics/random.ts';
+import { boundlab } from '../cli/boundlab.ts';
+import { hasChromium, startChromium } from '../support/browser.ts';
+import { byTier, oneIn, SEED } from '../support/tiers.ts';
 import {
   BROKEN_WORDS,
   cutOff,
@@ -27,7 +27,7 @@ import {
   movedBy,
   OPEN_FOLDS,
   wordsIn,
-} from './inPage.js';
+} from './inPage.ts';
 
 const EXACT = 'gd/convex-last-iterate-exact';
 const ERRATUM = 'momentum/heavy-ball-counterexample';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { brokenText, closenessText } from '../../src/web/app/phrases.js';
+import { brokenText, closenessText } from '../../src/web/app/phrases.ts';
 
 it('describes runs above and below a lower bound', () => {
   expect(closenessText(0.37, '<=')).toBe('reaches at most 0.37 of the bound');

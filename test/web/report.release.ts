@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { areasOf } from '../../src/api/catalog/areas.js';
-import type { Verdict } from '../../src/engines/testing/verdict/verdict.js';
-import { parseFormula } from '../../src/language/check/formula.js';
-import { conjuncts } from '../../src/language/ir/traverse.js';
-import { formulaText } from '../../src/language/print/formula.js';
-import { prose } from '../../src/output/statement/prose.js';
-import { reportData, theoremEntries } from '../../src/web/data/assemble.js';
-import { firstClaim } from '../../src/web/data/data.js';
-import { restoreParts, shareParts } from '../../src/web/data/sharedParts.js';
-import { jsonText, reportHtml, scriptText } from '../../src/web/html.js';
-import { typesetProof } from '../../src/web/session/proof.js';
-import { check } from '../support/checkByTests.js';
-import { library } from '../support/library.js';
-import { oneIn } from '../support/tiers.js';
-import { answer, expectWithin } from './session/opened.js';
+import { areasOf } from '../../src/api/catalog/areas.ts';
+import type { Verdict } from '../../src/engines/testing/verdict/verdict.ts';
+import { parseFormula } from '../../src/language/check/formula.ts';
+import { conjuncts } from '../../src/language/ir/traverse.ts';
+import { formulaText } from '../../src/language/print/formula.ts';
+import { prose } from '../../src/output/statement/prose.ts';
+import { reportData, theoremEntries } from '../../src/web/data/assemble.ts';
+import { firstClaim } from '../../src/web/data/data.ts';
+import { restoreParts, shareParts } from '../../src/web/data/sharedParts.ts';
+import { jsonText, reportHtml, scriptText } from '../../src/web/html.ts';
+import { typesetProof } from '../../src/web/session/proof.ts';
+import { check } from '../support/checkByTests.ts';
+import { library } from '../support/library.ts';
+import { oneIn } from '../support/tiers.ts';
+import { answer, expectWithin } from './session/opened.ts';
 
 const judged = [
   'gd/convex-last-iterate-exact',

@@ -2,13 +2,13 @@
 
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { compress } from '../../src/cli/pages/compress.js';
-import { reportData, searchTexts, theoremEntries } from '../../src/web/data/assemble.js';
-import { shareParts } from '../../src/web/data/sharedParts.js';
-import { onePage } from '../../src/web/onePage.js';
-import { encodeBase64, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.js';
-import { library } from '../support/library.js';
-import { builtParts } from './builtParts.js';
+import { compress } from '../../src/cli/pages/compress.ts';
+import { reportData, searchTexts, theoremEntries } from '../../src/web/data/assemble.ts';
+import { shareParts } from '../../src/web/data/sharedParts.ts';
+import { onePage } from '../../src/web/onePage.ts';
+import { encodeBase64, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.ts';
+import { library } from '../support/library.ts';
+import { builtParts } from './builtParts.ts';
 
 const ids = Object.keys(library.theorems);
 const input = { version: '0', seed: 1, level: 'default', library, verdicts: new Map(), ids };

@@ -1,8 +1,8 @@
 /** Tests what the sentences at the top of the page count. */
 
 import { expect, it } from 'vitest';
-import type { CellRate, GridRow, GridTheorem } from '../../src/output/plots/cell.js';
-import { conclusionsOf, type PlacedTheorem, summarizeRow } from '../../src/web/app/survey/sortCells.js';
+import type { CellRate, GridRow, GridTheorem } from '../../src/output/plots/cell.ts';
+import { conclusionsOf, type PlacedTheorem, summarizeRow } from '../../src/web/app/survey/sortCells.ts';
 
 type Rate = Omit<Partial<CellRate>, 'bound'> & { bound?: number };
 

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab/define';
 import { scRmsProp } from 'boundlab/methods';
 import { squaredOnInterval } from 'boundlab/scenarios';
-import { largestSequence } from '../shared/sequences.js';
+import { largestSequence } from '../shared/sequences.ts';
 
 export default theorem({
   title: 'SC-RMSProp, strongly convex: logarithmic regret',

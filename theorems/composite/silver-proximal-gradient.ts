@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab/define';
 import { pow } from 'boundlab/math';
 import { proximalGradient } from 'boundlab/methods';
 import { linearOnHalfLine, wavyBowl } from 'boundlab/scenarios';
-import { end, silver } from '../gd/shared/silverSteps.js';
+import { end, silver } from '../gd/shared/silverSteps.ts';
 
 /** A linear function on which T iterations cover half of the distance to the constraint. */
 const worstCaseLinear = (T: number) =>

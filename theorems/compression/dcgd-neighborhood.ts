@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab/define';
 import { rows, tabulate } from 'boundlab/math';
 import { compressedGradientDescent } from 'boundlab/methods';
 import { scaledRandomK, tiltedQuadratics, topK } from 'boundlab/scenarios';
-import { heterogeneousWorkers } from './shared/workers.js';
+import { heterogeneousWorkers } from './shared/workers.ts';
 
 const fromOptimum = on(heterogeneousWorkers(0), { h: 1, T: 12 });
 /** Three workers whose largest gradient entries do not cancel at the minimizer. */

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab/define';
 import { diana } from 'boundlab/methods';
-import { heterogeneousWorkers } from './shared/workers.js';
+import { heterogeneousWorkers } from './shared/workers.ts';
 
 export default theorem({
   title: 'DIANA, strongly convex: linear rate',

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab/define';
 import { zeroStartEf21 } from 'boundlab/methods';
 import { identity } from 'boundlab/scenarios';
-import { singleWorker } from './shared/workers.js';
+import { singleWorker } from './shared/workers.ts';
 
 const uncompressed = on(singleWorker([1]), identity({}), { h: 1, T: 3 });
 

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab/define';
 import { identity, scaledRandomK } from 'boundlab/scenarios';
-import { singleWorker } from './shared/workers.js';
+import { singleWorker } from './shared/workers.ts';
 
 export default theorem({
   title: 'MARINA, smooth non-convex',

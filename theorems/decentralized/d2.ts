@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab/define';
 import { dSquared } from 'boundlab/methods';
 import { pair } from 'boundlab/scenarios';
-import { nodes } from './shared/nodes.js';
+import { nodes } from './shared/nodes.ts';
 
 export default theorem({
   title: 'D2 on quadratics: stability region',

@@ -1,6 +1,6 @@
 import { theorem } from 'boundlab/define';
 import { gradientTracking } from 'boundlab/methods';
-import { sixNodeRing } from './shared/nodes.js';
+import { sixNodeRing } from './shared/nodes.ts';
 
 export default theorem({
   title: 'Gradient tracking on quadratics: stability region',

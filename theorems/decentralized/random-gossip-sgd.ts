@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab/define';
 import { randomGossipSgd } from 'boundlab/methods';
 import { matchings, noNoise, rademacher, shiftedQuadratics, tiltedCopies } from 'boundlab/scenarios';
-import { nonconvexProof, plProof } from '../shared/proofs.js';
+import { nonconvexProof, plProof } from '../shared/proofs.ts';
 
 const state = ['x = mean_i x_i'];
 const lemmas = {

@@ -1,6 +1,6 @@
 import { computation, theorem } from 'boundlab/define';
 import { addScaled, meanSquare, meanVector, norm, product, type Rows, tabulate } from 'boundlab/math';
-import { circulant, directed, NETWORK, runPushSum } from './shared/push.js';
+import { circulant, directed, NETWORK, runPushSum } from './shared/push.ts';
 
 /** Gradient push from 0, with arbitrary gradients of period three. */
 const gradientPush = computation({

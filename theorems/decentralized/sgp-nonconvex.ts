@@ -1,8 +1,8 @@
 import { computation, on, theorem } from 'boundlab/define';
 import { addScaled, dot, meanVector, product, type Rows, tabulate } from 'boundlab/math';
 import { contradictingLabels, cosines } from 'boundlab/scenarios';
-import { examplesOf } from '../stability/shared/examples.js';
-import { circulant, directed, NETWORK, runPushSum } from './shared/push.js';
+import { examplesOf } from '../stability/shared/examples.ts';
+import { circulant, directed, NETWORK, runPushSum } from './shared/push.ts';
 
 /** Each of M nodes holds an equal part of the components, and has noise of size sigma along the first axis. */
 const gradientPush = computation({

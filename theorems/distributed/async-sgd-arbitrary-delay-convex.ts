@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab/define';
 import { pow } from 'boundlab/math';
 import { orderedAsynchronousSgd } from 'boundlab/methods';
 import { absoluteValues, gaussianDip, noNoise, rademacher } from 'boundlab/scenarios';
-import { anyOf } from './shared/orders.js';
+import { anyOf } from './shared/orders.ts';
 
 export default theorem({
   title: 'Asynchronous SGD with arbitrary delays, convex',

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab/define';
 import { minibatchDelaySgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
-import { DELAY_CODE, LONGEST_DELAYS } from './shared/orders.js';
+import { DELAY_CODE, LONGEST_DELAYS } from './shared/orders.ts';
 
 export default theorem({
   title: 'Asynchronous SGD with a delay for each gradient, non-convex',

@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab/define';
 import { varyingDelaySgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
-import { DELAY_CODE, delayIndex, LONGEST_DELAYS } from './shared/orders.js';
+import { DELAY_CODE, delayIndex, LONGEST_DELAYS } from './shared/orders.ts';
 
 export default theorem({
   title: 'Asynchronous SGD with a maximum delay, strongly convex',

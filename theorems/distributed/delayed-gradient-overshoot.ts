@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab/define';
 import { minibatchDelaySgd } from 'boundlab/methods';
 import { isotropicQuadratic } from 'boundlab/scenarios';
-import { LONGEST_DELAYS } from './shared/orders.js';
+import { LONGEST_DELAYS } from './shared/orders.ts';
 
 export default theorem({
   title: 'Delayed gradients overshoot the minimizer',

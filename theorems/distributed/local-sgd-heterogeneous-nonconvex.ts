@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab/define';
 import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
-import { withinRound } from './shared/rounds.js';
+import { withinRound } from './shared/rounds.ts';
 
 export default theorem({
   title: 'Local SGD (FedAvg), heterogeneous non-convex',

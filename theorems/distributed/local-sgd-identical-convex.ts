@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab/define';
 import { localSgd } from 'boundlab/methods';
 import { gaussian, gaussianDip, lopsidedSquare, noNoise, quadratic } from 'boundlab/scenarios';
-import { withinRound } from './shared/rounds.js';
+import { withinRound } from './shared/rounds.ts';
 
 /** Gradient steps are nonexpansive, so only the noise moves the workers apart. */
 const SPREAD = {

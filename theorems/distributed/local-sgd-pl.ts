@@ -1,7 +1,7 @@
 import { on, theorem } from 'boundlab/define';
 import { localSgd } from 'boundlab/methods';
 import { noNoise, quadratic, rademacher } from 'boundlab/scenarios';
-import { withinRound } from './shared/rounds.js';
+import { withinRound } from './shared/rounds.ts';
 
 export default theorem({
   title: 'Local SGD under the PL inequality, identical data',

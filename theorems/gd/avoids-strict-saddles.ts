@@ -1,7 +1,7 @@
 import { computation, on, theorem } from 'boundlab/define';
 import { addScaled, norm, tabulate } from 'boundlab/math';
 import { quadratic } from 'boundlab/scenarios';
-import { objectiveOf } from '../stability/shared/examples.js';
+import { objectiveOf } from '../stability/shared/examples.ts';
 
 /** Two runs on x'Hx/2 + f(x) with a diagonal H. Their initial points differ along the eigenvalue -gamma of H. */
 const twoRuns = computation({

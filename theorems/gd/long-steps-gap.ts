@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab/define';
 import { huber, quadratic } from 'boundlab/scenarios';
-import { end } from './shared/silverSteps.js';
+import { end } from './shared/silverSteps.ts';
 
 const scalarQuadratic = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });
 /** A Huber function that is linear along all three steps. */

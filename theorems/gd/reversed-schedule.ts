@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab/define';
 import { gaussianDip, quadratic, smoothConvexInterpolant } from 'boundlab/scenarios';
-import { end, silver } from './shared/silverSteps.js';
+import { end, silver } from './shared/silverSteps.ts';
 
 const scalarQuadratic = (T: number) => on(quadratic({ spectrum: [1], start: [1] }), { T });
 /** The long step size, for which a quadratic and a Huber function are both worst cases. */

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab/define';
 import { pow } from 'boundlab/math';
 import { gradientDescent } from 'boundlab/methods';
 import { gaussianDip, huber, quadratic } from 'boundlab/scenarios';
-import { end, silver } from './shared/silverSteps.js';
+import { end, silver } from './shared/silverSteps.ts';
 
 /** The Huber function whose linear part ends at the last iterate. */
 const worstCaseHuber = (T: number) =>

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab/define';
 import { pow, tabulate } from 'boundlab/math';
 import { gradientDescent } from 'boundlab/methods';
 import { gaussianDip, huber, isotropicQuadratic, quadratic } from 'boundlab/scenarios';
-import { end, silver } from './shared/silverSteps.js';
+import { end, silver } from './shared/silverSteps.ts';
 
 export default theorem({
   title: 'Silver step sizes, smooth convex: O(1/k^1.27) rate',

@@ -1,5 +1,5 @@
 import { computation, on, theorem } from 'boundlab/define';
-import { onCoins, onHalfPlanes } from './shared/posteriors.js';
+import { onCoins, onHalfPlanes } from './shared/posteriors.ts';
 
 /** Computes the risks and the KL divergence of several posteriors, on a finite class or on linear classifiers. */
 const posteriors = computation({

@@ -1,5 +1,5 @@
 import { computation, on, theorem } from 'boundlab/define';
-import { onCoins, onHalfPlanes } from './shared/posteriors.js';
+import { onCoins, onHalfPlanes } from './shared/posteriors.ts';
 
 /** Several posteriors for one sample, on a finite class with risk p or on linear classifiers. */
 const posteriors = computation({

@@ -1,6 +1,6 @@
 import { computation, on, theorem } from 'boundlab/define';
 import { binomial, sum } from 'boundlab/math';
-import { onCoins, onHalfPlanes } from './shared/posteriors.js';
+import { onCoins, onHalfPlanes } from './shared/posteriors.ts';
 
 /** The KL divergence between Bernoulli distributions with means p and q. */
 const kl = (p: number, q: number): number => entropyTerm(p, q) + entropyTerm(1 - p, 1 - q);

@@ -1,7 +1,7 @@
 import { computation, on, theorem } from 'boundlab/define';
 import { absoluteValues } from 'boundlab/scenarios';
-import { objectiveOf } from '../stability/shared/examples.js';
-import { gridWalk } from './shared/gridWalk.js';
+import { objectiveOf } from '../stability/shared/examples.ts';
+import { gridWalk } from './shared/gridWalk.ts';
 
 /** Gradient descent whose weights are rounded to a grid after each step: the mean gap of its first k points. */
 const rounded = computation({

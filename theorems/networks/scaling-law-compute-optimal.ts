@@ -1,5 +1,5 @@
 import { computation, on, theorem } from 'boundlab/define';
-import { lossAfter, spectrum } from './shared/spectrum.js';
+import { lossAfter, spectrum } from './shared/spectrum.ts';
 
 /**
  * Computes the loss after t steps of size 1 on the first N eigenvalues i^-a. Direction i has the initial loss i^-b/2.

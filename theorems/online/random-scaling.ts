@@ -1,8 +1,8 @@
 import { computation, on, theorem } from 'boundlab/define';
 import { addScaled, dot, norm } from 'boundlab/math';
 import { absoluteValues } from 'boundlab/scenarios';
-import { objectiveOf } from '../stability/shared/examples.js';
-import { means } from './shared/quadrature.js';
+import { objectiveOf } from '../stability/shared/examples.ts';
+import { means } from './shared/quadrature.ts';
 
 /** For s ~ Exp(1), the means of f(x + s v) - f(x) and of <∇f(x + s v), v>. */
 const step = computation({

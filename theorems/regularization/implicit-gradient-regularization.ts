@@ -1,6 +1,6 @@
 import { computation, theorem } from 'boundlab/define';
 import { addScaled, flow, norm } from 'boundlab/math';
-import { wavy, wavyLoss } from '../sharpness/shared/wavyLoss.js';
+import { wavy, wavyLoss } from '../sharpness/shared/wavyLoss.ts';
 
 /** Compares one gradient step from 0 with the gradient flow of f + weight eta |grad f|^2 over the time eta. */
 const step = computation({

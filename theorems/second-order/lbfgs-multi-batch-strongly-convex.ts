@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab/define';
 import { quadratic } from 'boundlab/scenarios';
-import { boundedMatrixStep } from './shared/boundedMatrix.js';
+import { boundedMatrixStep } from './shared/boundedMatrix.ts';
 
 export default theorem({
   title: 'Multi-batch L-BFGS, strongly convex: corrected bound',

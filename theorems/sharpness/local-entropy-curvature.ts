@@ -1,7 +1,7 @@
 import { computation, theorem } from 'boundlab/define';
 import { dot, eigenvalues, norm, normalMean, plusRows, pow, rows, transpose } from 'boundlab/math';
-import { localEntropy } from './shared/localEntropy.js';
-import { wavy, wavyLoss } from './shared/wavyLoss.js';
+import { localEntropy } from './shared/localEntropy.ts';
+import { wavy, wavyLoss } from './shared/wavyLoss.ts';
 
 /**
  * Computes F(0) = -log(E exp(-B f(noise)))/B for Gaussian noise of variance 1/(B gamma), its curvature, and the Moreau

@@ -12,7 +12,7 @@ import {
   sum,
   transpose,
 } from 'boundlab/math';
-import { localEntropy } from './shared/localEntropy.js';
+import { localEntropy } from './shared/localEntropy.ts';
 
 /** The loss <x, H x>/2 at a point x; H/gamma is `half` plus its transpose. */
 const smoothed = computation({

@@ -1,6 +1,6 @@
 import { computation, theorem } from 'boundlab/define';
 import { dot, identityMatrix, norm, normalMean, pow, sum } from 'boundlab/math';
-import { wavy, wavyLoss } from './shared/wavyLoss.js';
+import { wavy, wavyLoss } from './shared/wavyLoss.ts';
 
 /**
  * Computes the mean loss around 0 under Gaussian noise of standard deviation s. The loss is `wavyLoss` plus r |x_1 -

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab/define';
 import { smoothOut } from 'boundlab/methods';
-import { VALLEY, VALLEY_NOTES, withoutPerturbation } from './shared/valley.js';
+import { VALLEY, VALLEY_NOTES, withoutPerturbation } from './shared/valley.ts';
 
 export default theorem({
   title: 'SmoothOut drifts along a valley',

@@ -1,6 +1,6 @@
 import { on, theorem } from 'boundlab/define';
 import { rows } from 'boundlab/math';
-import { neighbours, oneInfluentialExample } from './shared/smoothedRuns.js';
+import { neighbours, oneInfluentialExample } from './shared/smoothedRuns.ts';
 
 export default theorem({
   title: 'Uniform stability of SGD on a Gaussian-smoothed loss (LPF-SGD)',

@@ -19,7 +19,7 @@ import {
 import { accurateDot, accurateSum, largestEigenvalue, roundedUp, smallestEigenvalue } from 'boundlab/internal';
 import { dot } from 'boundlab/math';
 import { CholeskyDecomposition, Matrix } from 'ml-matrix';
-import { type DatasetName, type Design, loadDataset } from './tables.js';
+import { type DatasetName, type Design, loadDataset } from './tables.ts';
 
 /** The regularized linear model f(x) = (1/n) sum_i loss(a_i.x - b_i) + ridge/2 ||x||^2. */
 interface Model {

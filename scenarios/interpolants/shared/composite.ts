@@ -14,7 +14,7 @@ import {
 } from 'boundlab/functions';
 import { lengthOf, maxOfAffineProximal, polytope } from 'boundlab/internal';
 import { addScaled, dot } from 'boundlab/math';
-import { floats } from './sums.js';
+import { floats } from './sums.ts';
 
 type Rows = readonly (readonly number[])[];
 type Planted = ScenarioProblem;

@@ -6,7 +6,7 @@
 import { InstanceError } from 'boundlab/define';
 import { list, type Objective, record, type ScenarioProblem } from 'boundlab/functions';
 import { parabolicHull } from 'boundlab/internal';
-import type { Fields, Lengths } from './wide.js';
+import type { Fields, Lengths } from './wide.ts';
 
 /** Generates the anchors and the heights of each component. */
 export const parts = ({ points, heights }: Fields, { n }: Lengths) =>

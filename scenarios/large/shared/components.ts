@@ -10,7 +10,7 @@ import {
   sumObjective,
 } from 'boundlab/functions';
 import { tabulate } from 'boundlab/math';
-import { magnitude } from './sizes.js';
+import { magnitude } from './sizes.ts';
 
 /** There are n components, and the gradient of each differs from that of f by at most `tilt` at the minimizer. */
 export const COMPONENTS = { n: generatedAs(integer(2, 4), integer(2, 100_000), 4), tilt: magnitude };

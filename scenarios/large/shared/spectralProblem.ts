@@ -1,8 +1,8 @@
 /** The separable problem whose Hessian eigenvalues are spread over many orders of magnitude. */
 
 import { type Constants, type Data, record, type ScenarioProblem } from 'boundlab/functions';
-import { type Shape, spectralObjective } from './shapes.js';
-import { dimension, magnitude, scalesOf, spread } from './sizes.js';
+import { type Shape, spectralObjective } from './shapes.ts';
+import { dimension, magnitude, scalesOf, spread } from './sizes.ts';
 
 /** Every coordinate starts at the distance `start` from the minimizer. */
 export const instance = record({ d: dimension, spread, start: magnitude });

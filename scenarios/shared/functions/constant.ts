@@ -1,6 +1,6 @@
 /** The constant function, as a building block of test problems. */
 
-import type { Objective } from '../../../src/model/problems/problem.js';
+import type { Objective } from '../../../src/model/problems/problem.ts';
 
 /** Builds the constant function `f(x) = level` on R^dim. */
 export function constant(dim: number, level: number): Objective {

@@ -1,9 +1,9 @@
 /** The loss of low-rank matrix factorization, a nonconvex test function. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import { dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import type { FieldFunction, Objective } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import { dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import type { FieldFunction, Objective } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Builds `f(U) = |U*U^T - V*V^T|_F^2/4` for n by `rank` matrices, which are stored row by row. It is nonconvex, and has

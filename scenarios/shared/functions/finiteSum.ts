@@ -1,10 +1,10 @@
 /** Builds finite sums with a known minimizer. */
 
-import type { Constants, ScenarioProblem } from '../../../src/model/problems/declaredFacts.js';
-import { linear } from '../../../src/model/problems/functions/linear.js';
-import { shifted } from '../../../src/model/problems/functions/shifted.js';
-import { meanObjective, sumObjective } from '../../../src/model/problems/functions/sum.js';
-import type { Objective, Proximal } from '../../../src/model/problems/problem.js';
+import type { Constants, ScenarioProblem } from '../../../src/model/problems/declaredFacts.ts';
+import { linear } from '../../../src/model/problems/functions/linear.ts';
+import { shifted } from '../../../src/model/problems/functions/shifted.ts';
+import { meanObjective, sumObjective } from '../../../src/model/problems/functions/sum.ts';
+import type { Objective, Proximal } from '../../../src/model/problems/problem.ts';
 
 /**
  * Builds a finite sum with a planted minimizer: `f(x) = mean_i (piece_i(x - x*) + <t_i, x - x*>)`, where the `t_i` are

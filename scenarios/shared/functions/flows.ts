@@ -1,7 +1,7 @@
 /** Gradient flows of functions of one variable, in closed form. */
 
-import type { Problem } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import type { Problem } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /** x(t) of dx/dt = -f'(x), x(0) = x, for a function f of one variable. */
 export type Flow = (A: Field, x: Scalar, t: Scalar) => Scalar;

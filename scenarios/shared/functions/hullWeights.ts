@@ -1,7 +1,7 @@
 /** Solves a quadratic program over the simplex with Wolfe's active-set method, in any arithmetic. */
 
-import { combination, difference, dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { combination, difference, dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 type Point = readonly Scalar[];
 

@@ -1,7 +1,7 @@
 /** A periodic sequence of linear losses, for online learning. */
 
-import type { Losses } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import type { Losses } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Builds the online losses `l_t(x) = <slopes_t, x>`. The list of slopes repeats cyclically.

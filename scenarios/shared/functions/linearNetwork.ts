@@ -1,9 +1,9 @@
 /** The squared loss of a deep linear network. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import type { FieldFunction, Objective } from '../../../src/model/problems/problem.js';
-import { type SquareMatrix as Matrix, matrices } from '../../../src/numerics/spaces/matrices.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import type { FieldFunction, Objective } from '../../../src/model/problems/problem.ts';
+import { type SquareMatrix as Matrix, matrices } from '../../../src/numerics/spaces/matrices.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 type Rows = readonly (readonly number[])[];
 

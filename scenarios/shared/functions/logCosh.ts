@@ -1,6 +1,6 @@
 /** The log-cosh loss, a smooth approximation of the absolute value. */
 
-import type { Link } from '../../../src/model/problems/functions/links.js';
+import type { Link } from '../../../src/model/problems/functions/links.ts';
 
 /** Above this argument, log cosh is linear in float64. Using the linear form avoids overflow. */
 const LINEAR_FROM = 50;

@@ -1,9 +1,9 @@
 /** Logistic regression with a known minimizer. */
 
-import { dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import type { Objective } from '../../../src/model/problems/problem.js';
-import { clear } from '../../../src/numerics/kernels.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import type { Objective } from '../../../src/model/problems/problem.ts';
+import { clear } from '../../../src/numerics/kernels.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /** Beyond this argument the loss is computed in a form that neither overflows nor cancels. */
 const SWITCH_AT = 1;

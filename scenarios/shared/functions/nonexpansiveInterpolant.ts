@@ -1,9 +1,9 @@
 /** Extends finitely many pairs (point, image) to a nonexpansive map, to realize worst cases of fixed-point methods. */
 
-import { perField } from '../../../src/model/problems/functions/buildingBlock.js';
-import { combination, dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import type { Operator } from '../../../src/model/problems/problem.js';
-import { hullWeights } from './hullWeights.js';
+import { perField } from '../../../src/model/problems/functions/buildingBlock.ts';
+import { combination, dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import type { Operator } from '../../../src/model/problems/problem.ts';
+import { hullWeights } from './hullWeights.ts';
 
 type Rows = readonly (readonly number[])[];
 

@@ -1,9 +1,9 @@
 /** Monotone linear operators that are given by their complex eigenvalues. */
 
-import { maxOf, minOf } from '../../../src/common/arrays.js';
-import { roundedDown, roundedUp } from '../../../src/model/problems/functions/noiseFacts.js';
-import type { Operator } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { maxOf, minOf } from '../../../src/common/arrays.ts';
+import { roundedDown, roundedUp } from '../../../src/model/problems/functions/noiseFacts.ts';
+import type { Operator } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /** A plane of R^2m on which an operator is multiplication by the complex number real + i imaginary. */
 export interface InvariantPlane {

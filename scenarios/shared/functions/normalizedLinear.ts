@@ -1,9 +1,9 @@
 /** A linear unit with a normalized output, as a model of scale invariance. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import { dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import type { Objective } from '../../../src/model/problems/problem.js';
-import type { Scalar } from '../../../src/numerics/spaces/space.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import { dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import type { Objective } from '../../../src/model/problems/problem.ts';
+import type { Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Builds `f(w) = -<b, w>/sqrt(sum_i s_i*w_i^2 + epsilon)`: a linear unit with a normalized output, whose inputs have

@@ -1,10 +1,10 @@
 /** The smooth functions that interpolate given values and gradients. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import { combination, difference, dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import type { Objective } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
-import { hullWeights } from './hullWeights.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import { combination, difference, dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import type { Objective } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
+import { hullWeights } from './hullWeights.ts';
 
 /**
  * A cached evaluation at x. With the optimal weights a of {@link parabolicHull}, `off` is x - sum_i a_i*y_i, and

@@ -1,9 +1,9 @@
 /** Robust phase retrieval, a nonsmooth and weakly convex objective. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import { dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import type { FieldFunction, Objective } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import { dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import type { FieldFunction, Objective } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Builds the loss of robust phase retrieval, `f(x) = mean_i |<a_i, x>^2 - <a_i, signal>^2|`, with the minimum 0 at plus

@@ -2,9 +2,9 @@
  * A nonconvex function of one variable that satisfies the Polyak-Lojasiewicz (PL) inequality with equality far from 0.
  */
 
-import type { Link } from '../../../src/model/problems/functions/links.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import type { Link } from '../../../src/model/problems/functions/links.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Builds the flattest 1-smooth function of one variable with the PL constant mu. It is `t^2/2` up to `|t| = width`,

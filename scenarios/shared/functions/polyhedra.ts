@@ -1,11 +1,11 @@
 /** Proximal operators of polyhedral functions and sets. */
 
-import { maxOf } from '../../../src/common/arrays.js';
-import { perField } from '../../../src/model/problems/functions/buildingBlock.js';
-import { combination, difference, dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import type { Proximal } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
-import { hullWeights } from './hullWeights.js';
+import { maxOf } from '../../../src/common/arrays.ts';
+import { perField } from '../../../src/model/problems/functions/buildingBlock.ts';
+import { combination, difference, dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import type { Proximal } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
+import { hullWeights } from './hullWeights.ts';
 
 type Rows = readonly (readonly number[])[];
 

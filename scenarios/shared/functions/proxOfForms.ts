@@ -1,7 +1,7 @@
 /** The proximal operators of the quadratic components of a finite sum. */
 
-import type { Objective, Problem } from '../../../src/model/problems/problem.js';
-import { matrices } from '../../../src/numerics/spaces/matrices.js';
+import type { Objective, Problem } from '../../../src/model/problems/problem.ts';
+import { matrices } from '../../../src/numerics/spaces/matrices.ts';
 
 /**
  * Builds the proximal steps of quadratic components with a matrix H and a center b, by solving

@@ -1,8 +1,8 @@
 /** The worst-case function in the lower bound for nonsmooth convex minimization. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import type { FieldFunction, Objective } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import type { FieldFunction, Objective } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Builds `f(x) = G*max(max_i x_i, |x - x0| - s*sqrt(n))` on R^n, where all coordinates of x0 are s. From x0, no method

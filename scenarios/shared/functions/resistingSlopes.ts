@@ -3,9 +3,9 @@
  * the largest gap at the last iterate.
  */
 
-import type { Objective } from '../../../src/model/problems/problem.js';
-import { pow } from '../../../src/numerics/pow.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import type { Objective } from '../../../src/model/problems/problem.ts';
+import { pow } from '../../../src/numerics/pow.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Each affine piece lies this much below the one before it, so that the method meets them in turn in any arithmetic.

@@ -1,8 +1,8 @@
 /** The worst-case function of gradient descent on smooth nonconvex problems. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import type { FieldFunction, Objective } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import type { FieldFunction, Objective } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Builds an L-smooth nonconvex function of one variable whose derivative is a sawtooth. The derivative is `L*(x + u)`

@@ -1,8 +1,8 @@
 /** A non-convex function of two variables with a spiral valley. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import type { Objective } from '../../../src/model/problems/problem.js';
-import type { Scalar } from '../../../src/numerics/spaces/space.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import type { Objective } from '../../../src/model/problems/problem.ts';
+import type { Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /** The constants a (`strength`) and b (`turn`) of {@link spiral}. */
 export const SPIRAL = { strength: 0.5, turn: 8 };

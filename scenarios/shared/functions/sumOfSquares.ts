@@ -1,10 +1,10 @@
 /** Sums of squares of linear forms, and their Hessians. */
 
-import { perField } from '../../../src/model/problems/functions/buildingBlock.js';
-import { dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import { square } from '../../../src/model/problems/functions/links.js';
-import { ridges } from '../../../src/model/problems/functions/ridges.js';
-import type { Objective, Problem } from '../../../src/model/problems/problem.js';
+import { perField } from '../../../src/model/problems/functions/buildingBlock.ts';
+import { dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import { square } from '../../../src/model/problems/functions/links.ts';
+import { ridges } from '../../../src/model/problems/functions/ridges.ts';
+import type { Objective, Problem } from '../../../src/model/problems/problem.ts';
 
 type Rows = readonly (readonly number[])[];
 

@@ -1,8 +1,8 @@
 /** A piecewise quadratic function of one variable, whose derivative has three linear pieces. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import type { Objective } from '../../../src/model/problems/problem.js';
-import type { Scalar } from '../../../src/numerics/spaces/space.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import type { Objective } from '../../../src/model/problems/problem.ts';
+import type { Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Builds the function of one variable with `f(0) = f'(0) = 0` whose second derivative is `flat` between `kink` and

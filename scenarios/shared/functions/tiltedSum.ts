@@ -1,10 +1,10 @@
 /** A finite sum of quadratics whose components have different minimizers. */
 
-import { maxOf, minOf } from '../../../src/common/arrays.js';
-import type { ScenarioProblem } from '../../../src/model/problems/declaredFacts.js';
-import { diagonalQuadratic } from '../../../src/model/problems/functions/diagonalQuadratic.js';
-import { roundedDown, roundedUp } from '../../../src/model/problems/functions/noiseFacts.js';
-import { cancelling, meanSquare, planted } from './finiteSum.js';
+import { maxOf, minOf } from '../../../src/common/arrays.ts';
+import type { ScenarioProblem } from '../../../src/model/problems/declaredFacts.ts';
+import { diagonalQuadratic } from '../../../src/model/problems/functions/diagonalQuadratic.ts';
+import { roundedDown, roundedUp } from '../../../src/model/problems/functions/noiseFacts.ts';
+import { cancelling, meanSquare, planted } from './finiteSum.ts';
 
 /** The data of the components f_i(x) = 1/2 sum_j curvatures_ij (x_j - x*_j)^2 + <t_i, x - x*>. */
 export interface TiltedSum {

@@ -1,9 +1,9 @@
 /** The regression loss of a neural network with one hidden layer. */
 
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import { dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import type { FieldFunction, Objective } from '../../../src/model/problems/problem.js';
-import type { Field, Scalar } from '../../../src/numerics/spaces/space.js';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import { dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import type { FieldFunction, Objective } from '../../../src/model/problems/problem.ts';
+import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * Builds the loss of regression with one hidden layer of `width` units:

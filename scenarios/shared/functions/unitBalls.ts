@@ -1,11 +1,11 @@
 /** Linear minimization over the unit balls of matrix norms, as in sign descent and Muon. */
 
-import { dot } from '../../../src/model/problems/functions/fieldVectors.js';
-import { roundedUp } from '../../../src/model/problems/functions/noiseFacts.js';
-import type { Problem } from '../../../src/model/problems/problem.js';
-import { floatField as FLOAT } from '../../../src/numerics/spaces/float64.js';
-import { polarFactor } from '../../../src/numerics/spaces/singularValues.js';
-import type { Scalar } from '../../../src/numerics/spaces/space.js';
+import { dot } from '../../../src/model/problems/functions/fieldVectors.ts';
+import { roundedUp } from '../../../src/model/problems/functions/noiseFacts.ts';
+import type { Problem } from '../../../src/model/problems/problem.ts';
+import { floatField as FLOAT } from '../../../src/numerics/spaces/float64.ts';
+import { polarFactor } from '../../../src/numerics/spaces/singularValues.ts';
+import type { Scalar } from '../../../src/numerics/spaces/space.ts';
 
 type Steepest = NonNullable<Problem['steepest']>;
 

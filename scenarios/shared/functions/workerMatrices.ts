@@ -1,7 +1,7 @@
 /** Computes the constants of distributed problems in which each worker has a quadratic. */
 
-import { maxOf, minOf } from '../../../src/common/arrays.js';
-import { largestEigenvalue, smallestEigenvalue } from '../../../src/numerics/spectrum.js';
+import { maxOf, minOf } from '../../../src/common/arrays.ts';
+import { largestEigenvalue, smallestEigenvalue } from '../../../src/numerics/spectrum.ts';
 
 type Matrix = readonly (readonly number[])[];
 

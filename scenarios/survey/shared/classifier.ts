@@ -2,7 +2,7 @@
 
 import type { ObservationContext } from 'boundlab/define';
 import { activations, mean, type Rows, randomWeights, tabulate } from 'boundlab/math';
-import { type Matrix, Network, outputsOf, type Vector } from './network.js';
+import { type Matrix, Network, outputsOf, type Vector } from './network.ts';
 
 type Stream = ObservationContext['random'];
 

@@ -1,6 +1,6 @@
 /** The experiment of the methods that seek flat minima. */
 import { type LabeledExperiment, on } from 'boundlab/define';
-import { logGrid } from './sweeps.js';
+import { logGrid } from './sweeps.ts';
 
 /** The three methods with perturbed gradients share the problem, the sweep and the axes. */
 export function inValley(size: Readonly<Record<string, number>>, perturbation: string): LabeledExperiment {

@@ -1,10 +1,10 @@
 /** Finds the methods whose convergence a theorem establishes, so that a search for a method's name ranks it first. */
 
-import { freeSymbols } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import type { SurveyPosition } from '../../model/definitions/surveyPosition.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { surveyRows } from '../survey/rows.js';
+import { freeSymbols } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import type { SurveyPosition } from '../../model/definitions/surveyPosition.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { surveyRows } from '../survey/rows.ts';
 
 const LOWER_BOUND = /^can fail$|≳/;
 

@@ -1,6 +1,6 @@
 /** Turns a bound into search terms by evaluating it, so that a formula is found however it is written. */
 
-import type { SymbolValues } from './formula.js';
+import type { SymbolValues } from './formula.ts';
 
 /** Generic values of the symbols. They are consistent: h = eta L, kappa = L/mu, and the tuning constant c is 1. */
 export const POINT: SymbolValues = {

@@ -1,10 +1,10 @@
 /** Builds the index of the handbook. */
 
-import { library } from '../handbook.js';
-import type { HandbookIndex } from '../list.js';
-import { findables } from './findables.js';
-import { toIndexEntry } from './indexed.js';
-import { listEntry } from './listEntry.js';
+import { library } from '../handbook.ts';
+import type { HandbookIndex } from '../list.ts';
+import { findables } from './findables.ts';
+import { toIndexEntry } from './indexed.ts';
+import { listEntry } from './listEntry.ts';
 
 /**
  * Builds the index that `list` reads, so that it need not parse any theorem.

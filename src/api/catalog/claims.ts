@@ -2,13 +2,13 @@
  * Derives searchable text from the claims of a theorem: the form of their bounds, and keywords such as 'linear rate'.
  */
 
-import { compile, freeSymbols } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { float64 } from '../../numerics/arithmetic.js';
-import { boundTerms, contractionFactor, limitBehavior } from './boundTerms.js';
-import { canonicalSymbol, type SymbolValues } from './formula.js';
+import { compile, freeSymbols } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { float64 } from '../../numerics/arithmetic.ts';
+import { boundTerms, contractionFactor, limitBehavior } from './boundTerms.ts';
+import { canonicalSymbol, type SymbolValues } from './formula.ts';
 
 type Bound = (at: SymbolValues) => number;
 

@@ -1,6 +1,6 @@
 /** The searchable texts of a theorem or of a built-in name, with the most informative fields first. */
 
-import type { Rarity } from './rarityScore.js';
+import type { Rarity } from './rarityScore.ts';
 export interface Findable {
   readonly id: string;
   readonly title: string;

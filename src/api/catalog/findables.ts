@@ -1,19 +1,19 @@
 /** Collects the searchable texts of each theorem. */
 
-import { mathText } from '../../common/mathText.js';
-import { citation } from '../../model/definitions/reference.js';
-import { isCited } from '../../model/definitions/standing.js';
-import type { SurveyPosition } from '../../model/definitions/surveyPosition.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { candidates, type Library } from '../../model/simulation/setup/registry.js';
-import { claimText } from '../../model/simulation/text/describe.js';
-import { listPositions } from '../survey/rows.js';
-import { analyzedMethods, surveyMethods } from './analyzedMethods.js';
-import { areasOf } from './areas.js';
-import { boundsText, kindsText } from './claims.js';
-import type { Findable } from './findable.js';
-import { bitsOf, type Rarity } from './rarityScore.js';
-import { SURVEY_SOURCES } from './surveySources.js';
+import { mathText } from '../../common/mathText.ts';
+import { citation } from '../../model/definitions/reference.ts';
+import { isCited } from '../../model/definitions/standing.ts';
+import type { SurveyPosition } from '../../model/definitions/surveyPosition.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { candidates, type Library } from '../../model/simulation/setup/registry.ts';
+import { claimText } from '../../model/simulation/text/describe.ts';
+import { listPositions } from '../survey/rows.ts';
+import { analyzedMethods, surveyMethods } from './analyzedMethods.ts';
+import { areasOf } from './areas.ts';
+import { boundsText, kindsText } from './claims.ts';
+import type { Findable } from './findable.ts';
+import { bitsOf, type Rarity } from './rarityScore.ts';
+import { SURVEY_SOURCES } from './surveySources.ts';
 
 /** Bits that rank a theorem of the supplement behind one of the core that matches a query about as well. */
 const SUPPLEMENT_BITS = 20;

@@ -7,9 +7,9 @@
  */
 
 import MiniSearch from 'minisearch';
-import { type Indexed, WEIGHTS } from './indexed.js';
-import { rarityScores } from './rarityScore.js';
-import { methodKey, type Phrase, pairsOf, phrasesIn } from './terms.js';
+import { type Indexed, WEIGHTS } from './indexed.ts';
+import { rarityScores } from './rarityScore.ts';
+import { methodKey, type Phrase, pairsOf, phrasesIn } from './terms.ts';
 
 /**
  * A rarity score that is higher by this much halves the score of a match. The effect is small, so it mainly breaks
@@ -34,25 +34,28 @@ const isWord = (term: string): boolean => /^[a-z]{3,}$/.test(term);
  */
 export class Finder {
   private readonly terms = new Set<string>();
-  private readonly index = new MiniSearch<Indexed & { readonly bits: number }>({
-    fields: Object.keys(WEIGHTS),
-    storeFields: ['bits'],
-    tokenize: (text) => text.split(' '),
-    processTerm: (term) => {
-      this.terms.add(term);
-      return term;
-    },
-    searchOptions: {
-      processTerm: (term) => term,
-      boost: WEIGHTS,
-      // b = 0 turns off the length normalization of BM25, so a long title ranks as well as a short one.
-      bm25: { k: 0.7, b: 0, d: 0.5 },
-      fuzzy: (term) => this.isUnknownWord(term) && FUZZINESS,
-      prefix: (term) => this.isUnknownWord(term),
-    },
-  });
+  private readonly index;
+  private readonly theorems: readonly Indexed[];
 
-  constructor(private readonly theorems: readonly Indexed[]) {
+  constructor(theorems: readonly Indexed[]) {
+    this.theorems = theorems;
+    this.index = new MiniSearch<Indexed & { readonly bits: number }>({
+      fields: Object.keys(WEIGHTS),
+      storeFields: ['bits'],
+      tokenize: (text) => text.split(' '),
+      processTerm: (term) => {
+        this.terms.add(term);
+        return term;
+      },
+      searchOptions: {
+        processTerm: (term) => term,
+        boost: WEIGHTS,
+        // b = 0 turns off the length normalization of BM25, so a long title ranks as well as a short one.
+        bm25: { k: 0.7, b: 0, d: 0.5 },
+        fuzzy: (term) => this.isUnknownWord(term) && FUZZINESS,
+        prefix: (term) => this.isUnknownWord(term),
+      },
+    });
     const score = rarityScores(theorems.flatMap(({ rarity }) => rarity ?? []));
     this.index.addAll(theorems.map((theorem) => ({ ...theorem, bits: theorem.rarity ? score(theorem.rarity) : 0 })));
   }

@@ -3,7 +3,7 @@
  * informal.
  */
 
-import { GREEK } from '../../common/greek.js';
+import { GREEK } from '../../common/greek.ts';
 
 /** Values of the symbols of a bound. */
 export type SymbolValues = Readonly<Record<string, number>>;

@@ -1,7 +1,7 @@
 /** Converts the searchable texts of a theorem into the terms of the search index. */
 
-import type { Findable } from './findable.js';
-import { methodKey, pairsOf, phrasesIn } from './terms.js';
+import type { Findable } from './findable.ts';
+import { methodKey, pairsOf, phrasesIn } from './terms.ts';
 
 /** The weight of a match in each field, in descending order. */
 export const WEIGHTS = {

@@ -1,25 +1,25 @@
 /** Summarizes a theorem for `list`. */
 
-import { mathText } from '../../common/mathText.js';
-import { claimsWithPep } from '../../engines/pep/evidence.js';
-import { targets } from '../../engines/testing/search/search.js';
-import { leavesOf, soleSymbol } from '../../language/ir/formula.js';
-import { claimExpression } from '../../language/print/claim.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import { checkedForm } from '../../model/definitions/claim.js';
-import { type Standing, standingOf } from '../../model/definitions/standing.js';
-import { STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.js';
-import { type Tier, tierOf } from '../../model/library/loadTheorem.js';
-import { textsOf } from '../../model/problems/assumption.js';
-import type { Library } from '../../model/simulation/setup/registry.js';
-import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
+import { mathText } from '../../common/mathText.ts';
+import { claimsWithPep } from '../../engines/pep/evidence.ts';
+import { targets } from '../../engines/testing/search/search.ts';
+import { leavesOf, soleSymbol } from '../../language/ir/formula.ts';
+import { claimExpression } from '../../language/print/claim.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import { checkedForm } from '../../model/definitions/claim.ts';
+import { type Standing, standingOf } from '../../model/definitions/standing.ts';
+import { STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.ts';
+import { type Tier, tierOf } from '../../model/library/loadTheorem.ts';
+import { textsOf } from '../../model/problems/assumption.ts';
+import type { Library } from '../../model/simulation/setup/registry.ts';
+import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 import {
   claimStatement,
   claimText,
   hasFalseClaim,
   methodParameterTexts,
-} from '../../model/simulation/text/describe.js';
-import { nameOfMethod } from './findables.js';
+} from '../../model/simulation/text/describe.ts';
+import { nameOfMethod } from './findables.ts';
 
 const MEAN = { kind: 'expectation', isOfBothSides: false } as const;
 

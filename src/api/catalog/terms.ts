@@ -1,11 +1,11 @@
 /** Splits a query or an indexed text into search terms: word stems, known phrases and formulas. */
 
 import { stemmer } from 'stemmer';
-import { maxOf } from '../../common/arrays.js';
-import { boundTerms } from './boundTerms.js';
-import { formulaAt, toAscii } from './formula.js';
-import { plainText } from './plainText.js';
-import { SYNONYMS } from './synonyms.js';
+import { maxOf } from '../../common/arrays.ts';
+import { boundTerms } from './boundTerms.ts';
+import { formulaAt, toAscii } from './formula.ts';
+import { plainText } from './plainText.ts';
+import { SYNONYMS } from './synonyms.ts';
 
 /** Function words of questions, and words that occur in almost every theorem. */
 const STOP_WORDS = new Set(

@@ -1,9 +1,9 @@
 /** Names the cells of the survey by their row and column, as in 'adam:non-convex'. */
 
-import { DefinitionError } from '../../common/errors.js';
-import type { LoadedTheorem } from '../../model/simulation/setup/registry.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
-import { findRow, type GridCell, isMethodRow, listRates, selectRows } from '../survey/rows.js';
+import { DefinitionError } from '../../common/errors.ts';
+import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.ts';
+import { findRow, type GridCell, isMethodRow, listRates, selectRows } from '../survey/rows.ts';
 
 /**
  * The row and the column of a cell of the survey, and for a further rate its claim. The compiler admits any such name,

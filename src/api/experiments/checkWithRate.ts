@@ -1,14 +1,14 @@
 /** Checks a user's theorem along with its rate, since a false bound can have the right slope on one problem. */
 
-import type { Control } from '../../common/control.js';
-import type { Reproduction } from '../../engines/reproduce/result/reproduction.js';
-import { solverOf } from '../../engines/solvers/solverMethod.js';
-import { withReplayCommand } from '../../engines/testing/confirm/counterexample.js';
-import type { Counterexample } from '../../engines/testing/verdict/verdict.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import type { LoadedTheorem } from '../../model/simulation/setup/registry.js';
-import { checkRate } from '../check.js';
-import { originalOf } from '../theoremAt.js';
+import type { Control } from '../../common/control.ts';
+import type { Reproduction } from '../../engines/reproduce/result/reproduction.ts';
+import { solverOf } from '../../engines/solvers/solverMethod.ts';
+import { withReplayCommand } from '../../engines/testing/confirm/counterexample.ts';
+import type { Counterexample } from '../../engines/testing/verdict/verdict.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
+import { checkRate } from '../check.ts';
+import { originalOf } from '../theoremAt.ts';
 
 /** Evidence against a theorem, which replaces the status of a measured rate. */
 export type Objection = Pick<Reproduction, 'status' | 'reason' | 'counterexample'>;

@@ -3,12 +3,12 @@
  * `engines/reproduce/rate/horizon.ts`.
  */
 
-import type { Control } from '../../common/control.js';
-import { FEWEST_POINTS, showsLinearRate, sweepsIterations } from '../../engines/reproduce/experiment/experiment.js';
-import type { ChangedExperiment } from '../../engines/reproduce/givenExperiment.js';
-import { countPasses, endAtAccuracy, followCurve, withDensePoints } from '../../engines/reproduce/rate/horizon.js';
-import { changeExperiment } from './changeExperiment.js';
-import type { Request } from './problemOfExperiment.js';
+import type { Control } from '../../common/control.ts';
+import { FEWEST_POINTS, showsLinearRate, sweepsIterations } from '../../engines/reproduce/experiment/experiment.ts';
+import type { ChangedExperiment } from '../../engines/reproduce/givenExperiment.ts';
+import { countPasses, endAtAccuracy, followCurve, withDensePoints } from '../../engines/reproduce/rate/horizon.ts';
+import { changeExperiment } from './changeExperiment.ts';
+import type { Request } from './problemOfExperiment.ts';
 
 /** One run may make this many passes over the data, and more until it has read `ENTRIES` numbers. */
 const MOST_PASSES = 300;

@@ -1,19 +1,19 @@
 /** Finds a theorem of the handbook that has a bound for a run which is outside the hypotheses of its own theorem. */
 
-import { type PlannedJob, planJob } from '../../engines/reproduce/curves/runCurves.js';
-import { RunMonitor } from '../../engines/reproduce/curves/sampleRuns.js';
-import { unlessRejected } from '../../engines/reproduce/experiment/experiment.js';
-import { rateClaims } from '../../engines/reproduce/plan/plan.js';
-import { methodSymbols } from '../../engines/reproduce/plan/planRun.js';
-import { fromClaim } from '../../engines/reproduce/plan/sharedMeasure.js';
-import { findWorkerCount } from '../../engines/reproduce/plan/workerRows.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { prepare } from '../../model/simulation/run/prepareRuns.js';
-import { floatScopeOf } from '../../model/simulation/setup/symbolValues.js';
-import { seededStreams } from '../../numerics/random.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import { library, resolveTheorem } from '../handbook.js';
-import { isMethodRow, listPositions, rowOf, surveyRows } from '../survey/rows.js';
+import { type PlannedJob, planJob } from '../../engines/reproduce/curves/runCurves.ts';
+import { RunMonitor } from '../../engines/reproduce/curves/sampleRuns.ts';
+import { unlessRejected } from '../../engines/reproduce/experiment/experiment.ts';
+import { rateClaims } from '../../engines/reproduce/plan/plan.ts';
+import { methodSymbols } from '../../engines/reproduce/plan/planRun.ts';
+import { fromClaim } from '../../engines/reproduce/plan/sharedMeasure.ts';
+import { findWorkerCount } from '../../engines/reproduce/plan/workerRows.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { prepare } from '../../model/simulation/run/prepareRuns.ts';
+import { floatScopeOf } from '../../model/simulation/setup/symbolValues.ts';
+import { seededStreams } from '../../numerics/random.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import { library, resolveTheorem } from '../handbook.ts';
+import { isMethodRow, listPositions, rowOf, surveyRows } from '../survey/rows.ts';
 
 /** Lists the theorems of the same rows of the survey, and those on the same method. */
 function listRelated(id: string): string[] {

@@ -2,31 +2,31 @@
  * Chooses the problem of a changed experiment: the user's, with the parts that it lacks, or else the experiment's own.
  */
 
-import type { Control } from '../../common/control.js';
-import { DefinitionError } from '../../common/errors.js';
-import type { Curve } from '../../engines/reproduce/curves/curve.js';
-import type { Job } from '../../engines/reproduce/curves/runCurves.js';
-import { USUAL_WORKERS } from '../../engines/reproduce/curves/trainingRuns.js';
+import type { Control } from '../../common/control.ts';
+import { DefinitionError } from '../../common/errors.ts';
+import type { Curve } from '../../engines/reproduce/curves/curve.ts';
+import type { Job } from '../../engines/reproduce/curves/runCurves.ts';
+import { USUAL_WORKERS } from '../../engines/reproduce/curves/trainingRuns.ts';
 import {
   type DeclaredExperiment,
   showsLinearRate,
   sweepsIterations,
-} from '../../engines/reproduce/experiment/experiment.js';
-import { inputAt } from '../../engines/reproduce/plan/declaredExperiment.js';
-import { chooseProblems } from '../../engines/reproduce/plan/problems.js';
-import type { SharedMeasure } from '../../engines/reproduce/plan/sharedMeasure.js';
-import { withScenario } from '../../engines/reproduce/problem/parts.js';
-import { on } from '../../model/definitions/caseSpec.js';
-import { AXES, type Axis } from '../../model/problems/assumption.js';
-import { at, type ScenarioInstance } from '../../model/problems/scenario.js';
-import { type Library, nameOf, requirementsOf } from '../../model/simulation/setup/registry.js';
-import type { NamedInstance } from '../../model/simulation/setup/testCase.js';
-import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { library as builtIn } from '../handbook.js';
-import { loadFashionMnist } from '../node/fashionMnist.js';
-import { Problem, type Recipe } from '../problem/problem.js';
-import { populationOfImages } from '../problem/realData.js';
-import type { ExperimentOptions } from './experimentOptions.js';
+} from '../../engines/reproduce/experiment/experiment.ts';
+import { inputAt } from '../../engines/reproduce/plan/declaredExperiment.ts';
+import { chooseProblems } from '../../engines/reproduce/plan/problems.ts';
+import type { SharedMeasure } from '../../engines/reproduce/plan/sharedMeasure.ts';
+import { withScenario } from '../../engines/reproduce/problem/parts.ts';
+import { on } from '../../model/definitions/caseSpec.ts';
+import { AXES, type Axis } from '../../model/problems/assumption.ts';
+import { at, type ScenarioInstance } from '../../model/problems/scenario.ts';
+import { type Library, nameOf, requirementsOf } from '../../model/simulation/setup/registry.ts';
+import type { NamedInstance } from '../../model/simulation/setup/testCase.ts';
+import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { library as builtIn } from '../handbook.ts';
+import { loadFashionMnist } from '../node/fashionMnist.ts';
+import { Problem, type Recipe } from '../problem/problem.ts';
+import { populationOfImages } from '../problem/realData.ts';
+import type { ExperimentOptions } from './experimentOptions.ts';
 
 /** A curve with its options. */
 export interface Subject {

@@ -1,19 +1,19 @@
 /** Reads the options `data` and `model` of `reproduce`, and chooses the sweep of a claim on generalization. */
 
-import { type Control, reporter } from '../../common/control.js';
-import type { Curve } from '../../engines/reproduce/curves/curve.js';
-import type { DeclaredExperiment } from '../../engines/reproduce/experiment/experiment.js';
-import { population } from '../../engines/reproduce/problem/dataProblem.js';
-import { withScenario } from '../../engines/reproduce/problem/parts.js';
-import type { Reproduction } from '../../engines/reproduce/result/reproduction.js';
-import { isSame } from '../../language/ir/traverse.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.js';
-import { hypothesisOf } from '../../model/simulation/setup/hypotheses.js';
-import { loadFashionMnist } from '../node/fashionMnist.js';
-import type { Problem } from '../problem/problem.js';
-import { populationOfImages, problemOfFile, problemOfImages } from '../problem/realData.js';
-import { assumedParts, reject, type Subject } from './problemOfExperiment.js';
+import { type Control, reporter } from '../../common/control.ts';
+import type { Curve } from '../../engines/reproduce/curves/curve.ts';
+import type { DeclaredExperiment } from '../../engines/reproduce/experiment/experiment.ts';
+import { population } from '../../engines/reproduce/problem/dataProblem.ts';
+import { withScenario } from '../../engines/reproduce/problem/parts.ts';
+import type { Reproduction } from '../../engines/reproduce/result/reproduction.ts';
+import { isSame } from '../../language/ir/traverse.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.ts';
+import { hypothesisOf } from '../../model/simulation/setup/hypotheses.ts';
+import { loadFashionMnist } from '../node/fashionMnist.ts';
+import type { Problem } from '../problem/problem.ts';
+import { populationOfImages, problemOfFile, problemOfImages } from '../problem/realData.ts';
+import { assumedParts, reject, type Subject } from './problemOfExperiment.ts';
 
 interface OnData {
   readonly problem: Problem;

@@ -2,15 +2,15 @@
  * Records the runs of one test case with `recordCurve`, for the command `run` and the page. Nothing is decided here.
  */
 
-import { getOrCompute } from '../../common/lazy.js';
-import { type Row, recordCurve } from '../../engines/reproduce/record/recordCurve.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import { outsideTheorem } from '../../model/simulation/cases/userTestCase.js';
-import { type EffortOptions, effortOf } from '../../model/simulation/effort.js';
-import { BYTES_PER_ROW, expectMemory } from '../../model/simulation/memory.js';
-import { TestRunner } from '../../model/simulation/run/testRunner.js';
-import { scenarioLabel, type TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
+import { getOrCompute } from '../../common/lazy.ts';
+import { type Row, recordCurve } from '../../engines/reproduce/record/recordCurve.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import { outsideTheorem } from '../../model/simulation/cases/userTestCase.ts';
+import { type EffortOptions, effortOf } from '../../model/simulation/effort.ts';
+import { BYTES_PER_ROW, expectMemory } from '../../model/simulation/memory.ts';
+import { TestRunner } from '../../model/simulation/run/testRunner.ts';
+import { scenarioLabel, type TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 
 export interface RecordingOptions extends Pick<EffortOptions, 'level'> {
   /** The number of runs of a random computation. Default 100. */

@@ -1,11 +1,11 @@
 /** Exports every iteration of every run as a table, for CSV and Parquet files. */
 
-import type { Row } from '../../engines/reproduce/record/recordCurve.js';
-import { rowIndices } from '../../model/simulation/compare/comparisonRecords.js';
-import { rowScope } from '../../model/simulation/run/rowScope.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import type { Recording } from './recordTestCase.js';
-import { sidesOf } from './summarizeRows.js';
+import type { Row } from '../../engines/reproduce/record/recordCurve.ts';
+import { rowIndices } from '../../model/simulation/compare/comparisonRecords.ts';
+import { rowScope } from '../../model/simulation/run/rowScope.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import type { Recording } from './recordTestCase.ts';
+import { sidesOf } from './summarizeRows.ts';
 
 /** A column with one number for each row of each run. It is null in the rows to which a claim does not apply. */
 export interface RecordColumn {

@@ -5,29 +5,29 @@
  * rate; its tight cases, which attain the bound; and a typical case, which is drawn from scenarios.
  */
 
-import { InstanceError } from '../../common/errors.js';
-import { DEFAULT_RUNS, sweepsIterations } from '../../engines/reproduce/experiment/experiment.js';
-import { sample } from '../../model/problems/generators.js';
-import type { Scenario } from '../../model/problems/scenario.js';
-import { withDefaults } from '../../model/simulation/cases/bindParameters.js';
-import { chooseParameters, type ScenarioCombination } from '../../model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../model/simulation/cases/scenarioCombinations.js';
+import { InstanceError } from '../../common/errors.ts';
+import { DEFAULT_RUNS, sweepsIterations } from '../../engines/reproduce/experiment/experiment.ts';
+import { sample } from '../../model/problems/generators.ts';
+import type { Scenario } from '../../model/problems/scenario.ts';
+import { withDefaults } from '../../model/simulation/cases/bindParameters.ts';
+import { chooseParameters, type ScenarioCombination } from '../../model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../model/simulation/cases/scenarioCombinations.ts';
 import {
   combinationOf,
   completeTestCase,
   parametersOf,
   ruledOut,
   type UserTestCase,
-} from '../../model/simulation/cases/userTestCase.js';
-import { buildSetup } from '../../model/simulation/setup/buildSetup.js';
-import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.js';
-import { candidates, satisfiesAll } from '../../model/simulation/setup/registry.js';
-import type { ComposedInstance, TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { hash } from '../../numerics/random.js';
-import { declaredExperiments } from './declaredExperiments.js';
-import { moveToImages } from './realDataOfExperiment.js';
-import { recordTestCase } from './recordTestCase.js';
+} from '../../model/simulation/cases/userTestCase.ts';
+import { buildSetup } from '../../model/simulation/setup/buildSetup.ts';
+import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.ts';
+import { candidates, satisfiesAll } from '../../model/simulation/setup/registry.ts';
+import type { ComposedInstance, TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { hash } from '../../numerics/random.ts';
+import { declaredExperiments } from './declaredExperiments.ts';
+import { moveToImages } from './realDataOfExperiment.ts';
+import { recordTestCase } from './recordTestCase.ts';
 
 /** A test case, with the theorem that is run on it and a number of runs that suits it. */
 export interface ChosenRun {

@@ -4,15 +4,15 @@
  * The library of theorems is a parameter, so that the page's worker can use this file without loading the bibliography.
  */
 
-import { confirmSuspects } from '../../engines/reproduce/rate/excess.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { claimNumber, completeTestCase, type UserTestCase } from '../../model/simulation/cases/userTestCase.js';
-import type { Library } from '../../model/simulation/setup/registry.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { type Recording, type RecordingOptions, recordTestCase } from './recordTestCase.js';
-import { type ByRow, type ClaimSummary, type RowSummary, summarizeRows } from './summarizeRows.js';
+import { confirmSuspects } from '../../engines/reproduce/rate/excess.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { claimNumber, completeTestCase, type UserTestCase } from '../../model/simulation/cases/userTestCase.ts';
+import type { Library } from '../../model/simulation/setup/registry.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { type Recording, type RecordingOptions, recordTestCase } from './recordTestCase.ts';
+import { type ByRow, type ClaimSummary, type RowSummary, summarizeRows } from './summarizeRows.ts';
 
 interface SeriesQuery extends UserTestCase, RecordingOptions {
   /** Index of the claim; defaults to 0. */

@@ -10,33 +10,33 @@
  * Every data set can be split, so asking the problem would accept the third, and report workers that do not exist.
  */
 
-import type { Control } from '../../common/control.js';
-import { checkFields, integer } from '../../common/validateFields.js';
-import type { Curve } from '../../engines/reproduce/curves/curve.js';
-import { assumesPenalty, type PlannedJob } from '../../engines/reproduce/curves/runCurves.js';
-import { USUAL_WORKERS } from '../../engines/reproduce/curves/trainingRuns.js';
-import { sweepsIterations } from '../../engines/reproduce/experiment/experiment.js';
-import { shortValue } from '../../engines/reproduce/experiment/judgment.js';
-import { allConstants } from '../../engines/reproduce/plan/bestParameters.js';
-import { findWorkerCount } from '../../engines/reproduce/plan/workerRows.js';
-import type { Graph } from '../../engines/reproduce/problem/graph.js';
-import { buildPart, hasActivePenalty, type ProblemParts, withGraph } from '../../engines/reproduce/problem/parts.js';
-import { PENALTY_OPTIONS } from '../../engines/reproduce/problem/penalty.js';
-import { expectFewWorkers } from '../../engines/reproduce/problem/rows.js';
-import { evaluate, freeSymbols } from '../../language/ir/formula.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { AXES } from '../../model/problems/assumption.js';
-import type { Network } from '../../model/problems/problem.js';
-import { constantShape } from '../../model/reader/proposals/families.js';
-import { evaluateGiven, type GivenValues } from '../../model/simulation/cases/givenValues.js';
-import { floatScopeOf } from '../../model/simulation/setup/symbolValues.js';
-import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { inEngineSymbols, symbolText } from '../../model/simulation/text/describe.js';
-import { validateOptions } from '../optionFields.js';
-import { Problem } from '../problem/problem.js';
-import { expectValues, parameterNames } from '../theoremAt.js';
-import { assumedParts, hasWorkers, type Request, RING, reject, ringOf } from './problemOfExperiment.js';
-import { LENGTH_OPTIONS, UNITS } from './run.js';
+import type { Control } from '../../common/control.ts';
+import { checkFields, integer } from '../../common/validateFields.ts';
+import type { Curve } from '../../engines/reproduce/curves/curve.ts';
+import { assumesPenalty, type PlannedJob } from '../../engines/reproduce/curves/runCurves.ts';
+import { USUAL_WORKERS } from '../../engines/reproduce/curves/trainingRuns.ts';
+import { sweepsIterations } from '../../engines/reproduce/experiment/experiment.ts';
+import { shortValue } from '../../engines/reproduce/experiment/judgment.ts';
+import { allConstants } from '../../engines/reproduce/plan/bestParameters.ts';
+import { findWorkerCount } from '../../engines/reproduce/plan/workerRows.ts';
+import type { Graph } from '../../engines/reproduce/problem/graph.ts';
+import { buildPart, hasActivePenalty, type ProblemParts, withGraph } from '../../engines/reproduce/problem/parts.ts';
+import { PENALTY_OPTIONS } from '../../engines/reproduce/problem/penalty.ts';
+import { expectFewWorkers } from '../../engines/reproduce/problem/rows.ts';
+import { evaluate, freeSymbols } from '../../language/ir/formula.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { AXES } from '../../model/problems/assumption.ts';
+import type { Network } from '../../model/problems/problem.ts';
+import { constantShape } from '../../model/reader/proposals/families.ts';
+import { evaluateGiven, type GivenValues } from '../../model/simulation/cases/givenValues.ts';
+import { floatScopeOf } from '../../model/simulation/setup/symbolValues.ts';
+import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { inEngineSymbols, symbolText } from '../../model/simulation/text/describe.ts';
+import { validateOptions } from '../optionFields.ts';
+import { Problem } from '../problem/problem.ts';
+import { expectValues, parameterNames } from '../theoremAt.ts';
+import { assumedParts, hasWorkers, type Request, RING, reject, ringOf } from './problemOfExperiment.ts';
+import { LENGTH_OPTIONS, UNITS } from './run.ts';
 
 /** These quantities are set last and in this order, since the dimension and the other fields change them. */
 const DEPENDENT = ['workers', 'split', 'kappa', 'variance', 'network'];

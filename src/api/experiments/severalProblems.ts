@@ -1,9 +1,9 @@
 /** Repeats an experiment on several problems, and joins the results into one table. */
 
-import { DefinitionError } from '../../common/errors.js';
-import { record } from '../../common/validateFields.js';
-import type { TableDraft } from '../../engines/reproduce/result/resultTable.js';
-import { Problem } from '../problem/problem.js';
+import { DefinitionError } from '../../common/errors.ts';
+import { record } from '../../common/validateFields.ts';
+import type { TableDraft } from '../../engines/reproduce/result/resultTable.ts';
+import { Problem } from '../problem/problem.ts';
 
 /** One problem, or an object whose keys name several. Every method runs on each of them. */
 export type Problems = Problem | Readonly<Record<string, Problem>>;

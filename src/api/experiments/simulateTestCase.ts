@@ -1,48 +1,48 @@
 /** The command `run`: one simulation of a theorem on one of its test cases, as a table of both sides of each claim. */
 
-import { type Control, reporter } from '../../common/control.js';
-import { InstanceError } from '../../common/errors.js';
-import { formatValues } from '../../common/layout.js';
-import { joinNotes } from '../../engines/reproduce/experiment/judgment.js';
-import { allConstants } from '../../engines/reproduce/plan/bestParameters.js';
-import { leftSideTitle } from '../../engines/reproduce/plan/sharedMeasure.js';
-import { type ResultTable, tabulate } from '../../engines/reproduce/result/resultTable.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import { isMeasured } from '../../model/definitions/measure.js';
-import type { Measurements, Theorem } from '../../model/definitions/theorem.js';
-import { definedParameters, determinedParameters } from '../../model/simulation/cases/bindParameters.js';
+import { type Control, reporter } from '../../common/control.ts';
+import { InstanceError } from '../../common/errors.ts';
+import { formatValues } from '../../common/layout.ts';
+import { joinNotes } from '../../engines/reproduce/experiment/judgment.ts';
+import { allConstants } from '../../engines/reproduce/plan/bestParameters.ts';
+import { leftSideTitle } from '../../engines/reproduce/plan/sharedMeasure.ts';
+import { type ResultTable, tabulate } from '../../engines/reproduce/result/resultTable.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import { isMeasured } from '../../model/definitions/measure.ts';
+import type { Measurements, Theorem } from '../../model/definitions/theorem.ts';
+import { definedParameters, determinedParameters } from '../../model/simulation/cases/bindParameters.ts';
 import {
   evaluateGiven,
   type GivenValues,
   solveDefinitions,
   withoutFormulas,
-} from '../../model/simulation/cases/givenValues.js';
+} from '../../model/simulation/cases/givenValues.ts';
 import {
   claimNumber,
   completeTestCase,
   exactTestCase,
   type UserTestCase,
-} from '../../model/simulation/cases/userTestCase.js';
-import { rowIndices } from '../../model/simulation/compare/comparisonRecords.js';
-import { rowScope } from '../../model/simulation/run/rowScope.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { claimStatement, claimText, inEngineSymbols, statedValues } from '../../model/simulation/text/describe.js';
-import { mean } from '../../numerics/means.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
-import { apartFromSet } from '../optionFields.js';
+} from '../../model/simulation/cases/userTestCase.ts';
+import { rowIndices } from '../../model/simulation/compare/comparisonRecords.ts';
+import { rowScope } from '../../model/simulation/run/rowScope.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { claimStatement, claimText, inEngineSymbols, statedValues } from '../../model/simulation/text/describe.ts';
+import { mean } from '../../numerics/means.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.ts';
+import { apartFromSet } from '../optionFields.ts';
 import {
   type SamplingOptions,
   SIMULATION_OPTIONS,
   type TestCaseOptions,
   toSimulationOptions,
-} from '../testCaseOptions.js';
-import { type RecordColumn, recordsOf } from './records.js';
-import { byPosition, type Recording, recordTestCase } from './recordTestCase.js';
-import { type ChosenRun, experimentRun, tightRun, typicalRun } from './runDefaults.js';
-import { judgeExcess, seriesIn } from './seriesData.js';
-import { type ByRow, type RunSides, summarizeRows } from './summarizeRows.js';
+} from '../testCaseOptions.ts';
+import { type RecordColumn, recordsOf } from './records.ts';
+import { byPosition, type Recording, recordTestCase } from './recordTestCase.ts';
+import { type ChosenRun, experimentRun, tightRun, typicalRun } from './runDefaults.ts';
+import { judgeExcess, seriesIn } from './seriesData.ts';
+import { type ByRow, type RunSides, summarizeRows } from './summarizeRows.ts';
 
 /** The options of {@link run}. */
 export interface SimulationOptions extends Omit<TestCaseOptions, 'set'>, SamplingOptions, UserDefinitions {

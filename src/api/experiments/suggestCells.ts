@@ -1,17 +1,17 @@
 /** Leads from a cell of the survey to what its user may have meant: another cell of its row, or the plain method. */
 
-import { InstanceError } from '../../common/errors.js';
-import { formatValues } from '../../common/layout.js';
-import { USUAL_VALUES } from '../../engines/reproduce/curves/usualValues.js';
-import { isStepSize, unlessRejected } from '../../engines/reproduce/experiment/experiment.js';
-import { fromClaim } from '../../engines/reproduce/plan/sharedMeasure.js';
-import type { MethodRow } from '../../model/reader/fields/surveyRow.js';
-import { BUILTIN_METHODS } from '../../model/reader/json.js';
-import { listRates, surveyRows } from '../survey/rows.js';
-import { findCell, isCellName, nameCell, resolveWithCell } from './cells.js';
-import { changeExperiment } from './changeExperiment.js';
-import { cellExperiment } from './declaredExperiments.js';
-import type { Request } from './problemOfExperiment.js';
+import { InstanceError } from '../../common/errors.ts';
+import { formatValues } from '../../common/layout.ts';
+import { USUAL_VALUES } from '../../engines/reproduce/curves/usualValues.ts';
+import { isStepSize, unlessRejected } from '../../engines/reproduce/experiment/experiment.ts';
+import { fromClaim } from '../../engines/reproduce/plan/sharedMeasure.ts';
+import type { MethodRow } from '../../model/reader/fields/surveyRow.ts';
+import { BUILTIN_METHODS } from '../../model/reader/json.ts';
+import { listRates, surveyRows } from '../survey/rows.ts';
+import { findCell, isCellName, nameCell, resolveWithCell } from './cells.ts';
+import { changeExperiment } from './changeExperiment.ts';
+import { cellExperiment } from './declaredExperiments.ts';
+import type { Request } from './problemOfExperiment.ts';
 
 const rowsOf = ({ options: { experiment } }: Request): string[] =>
   isCellName(experiment) ? [findCell(experiment).method] : [];

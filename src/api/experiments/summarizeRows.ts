@@ -1,20 +1,20 @@
 /** Summarizes the runs of a test case in each row, by the statistic that the claim's quantifier asks for. */
 
-import { UnsupportedError } from '../../common/errors.js';
+import { UnsupportedError } from '../../common/errors.ts';
 import {
   exceedsBound,
   failingSides,
   MEAN,
   meanInterval,
   summarize,
-} from '../../engines/reproduce/experiment/statistics.js';
-import { CLEAR_FACTOR } from '../../engines/reproduce/rate/excess.js';
-import type { Row } from '../../engines/reproduce/record/recordCurve.js';
-import { compile } from '../../language/ir/formula.js';
-import { averagedIn, type Claim } from '../../model/definitions/claim.js';
-import { comparisonRecords, rowIndices } from '../../model/simulation/compare/comparisonRecords.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import { byPosition, type Recording } from './recordTestCase.js';
+} from '../../engines/reproduce/experiment/statistics.ts';
+import { CLEAR_FACTOR } from '../../engines/reproduce/rate/excess.ts';
+import type { Row } from '../../engines/reproduce/record/recordCurve.ts';
+import { compile } from '../../language/ir/formula.ts';
+import { averagedIn, type Claim } from '../../model/definitions/claim.ts';
+import { comparisonRecords, rowIndices } from '../../model/simulation/compare/comparisonRecords.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import { byPosition, type Recording } from './recordTestCase.ts';
 
 /** Both sides of a claim in one row, that is, in one recorded iteration of a run. */
 export interface RunSides {

@@ -1,9 +1,9 @@
 /** Turns the callbacks of a client of `serve` into a solver and a bound. */
 
-import { getOrCompute } from '../../common/lazy.js';
-import { countWork, WORK_PER_SECOND } from '../../common/work.js';
-import type { BoundFunction } from '../../engines/solvers/boundFunction.js';
-import type { Iterates, Solver } from '../../engines/solvers/solver.js';
+import { getOrCompute } from '../../common/lazy.ts';
+import { countWork, WORK_PER_SECOND } from '../../common/work.ts';
+import type { BoundFunction } from '../../engines/solvers/boundFunction.ts';
+import type { Iterates, Solver } from '../../engines/solvers/solver.ts';
 
 /** Only an argument of a callback can be a function. The client asks for each symbol, so that its use is noticed. */
 export function remoteSolver(solve: (...args: unknown[]) => Iterates, stopsAt?: number, title = ''): Solver {

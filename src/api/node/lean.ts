@@ -6,9 +6,9 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { type Control, reporter } from '../../common/control.js';
-import { importsPrelude, LEAN_VERSION, preludeText } from '../../engines/proofs/lean/file.js';
-import { leanDigest } from '../../engines/proofs/lean/records.js';
+import { type Control, reporter } from '../../common/control.ts';
+import { importsPrelude, LEAN_VERSION, preludeText } from '../../engines/proofs/lean/file.ts';
+import { leanDigest } from '../../engines/proofs/lean/records.ts';
 
 /** The result of running Lean on an exported proof. */
 export type LeanAnswer =

@@ -1,22 +1,22 @@
 /** Explains a counterexample to a solver by comparing it with the method that it has replaced. */
 
-import { UnsupportedError } from '../../common/errors.js';
-import { methodSymbols } from '../../engines/reproduce/plan/planRun.js';
-import { iterateSpacing } from '../../engines/solvers/iterateRounding.js';
-import { iteratesAt } from '../../engines/solvers/iteratesAt.js';
-import { solverOf } from '../../engines/solvers/solverMethod.js';
-import { areEqual } from '../../engines/solvers/userSolver.js';
-import type { Counterexample } from '../../engines/testing/verdict/verdict.js';
-import { freeSymbols } from '../../language/ir/formula.js';
-import { parameterFormula } from '../../model/definitions/method.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { rulesBehind } from '../../model/simulation/cases/givenValues.js';
-import { catchUnsupported } from '../../model/simulation/run/testRunner.js';
-import type { LoadedTheorem } from '../../model/simulation/setup/registry.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import { claimFormulas, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { symbolText } from '../../model/simulation/text/describe.js';
-import { differingCoordinate, firstStep, stepAfter } from './referenceRun.js';
+import { UnsupportedError } from '../../common/errors.ts';
+import { methodSymbols } from '../../engines/reproduce/plan/planRun.ts';
+import { iterateSpacing } from '../../engines/solvers/iterateRounding.ts';
+import { iteratesAt } from '../../engines/solvers/iteratesAt.ts';
+import { solverOf } from '../../engines/solvers/solverMethod.ts';
+import { areEqual } from '../../engines/solvers/userSolver.ts';
+import type { Counterexample } from '../../engines/testing/verdict/verdict.ts';
+import { freeSymbols } from '../../language/ir/formula.ts';
+import { parameterFormula } from '../../model/definitions/method.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { rulesBehind } from '../../model/simulation/cases/givenValues.ts';
+import { catchUnsupported } from '../../model/simulation/run/testRunner.ts';
+import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import { claimFormulas, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { symbolText } from '../../model/simulation/text/describe.ts';
+import { differingCoordinate, firstStep, stepAfter } from './referenceRun.ts';
 
 /** What a solver did on a counterexample. With noise, it describes one run, which the method shares. */
 export interface Departure {

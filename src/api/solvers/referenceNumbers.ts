@@ -5,13 +5,13 @@
  * no effect in the first 30 iterations, so plain SGD would match it there.
  */
 
-import { formatValue, InstanceError } from '../../common/errors.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { allStatements, expressionsOf, subexpressions } from '../../language/ir/traverse.js';
-import { type Span, spanText } from '../../language/syntax/source.js';
-import type { GivenValues } from '../../model/simulation/cases/givenValues.js';
-import type { Subject } from '../experiments/curves.js';
-import { type Reference, resolveReference } from './referenceRun.js';
+import { formatValue, InstanceError } from '../../common/errors.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { allStatements, expressionsOf, subexpressions } from '../../language/ir/traverse.ts';
+import { type Span, spanText } from '../../language/syntax/source.ts';
+import type { GivenValues } from '../../model/simulation/cases/givenValues.ts';
+import type { Subject } from '../experiments/curves.ts';
+import { type Reference, resolveReference } from './referenceRun.ts';
 
 export interface ReferenceNumber {
   /** Its symbol, or a description such as 'the number 50 in the update rule'. */

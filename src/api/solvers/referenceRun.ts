@@ -1,26 +1,26 @@
 /** Runs the known method with which `compareIterates` compares a solver, and allows for rounding in its iterates. */
 
-import { maxOf } from '../../common/arrays.js';
-import { InstanceError, unsupportedOperation } from '../../common/errors.js';
-import { bindToProblem } from '../../engines/reproduce/curves/standaloneMethod.js';
-import { methodSymbols } from '../../engines/reproduce/plan/planRun.js';
-import { solverSymbols } from '../../engines/solvers/userSolver.js';
-import { evaluate, freeSymbols } from '../../language/ir/formula.js';
-import type { MethodContext } from '../../model/definitions/methodContext.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { SHAPE_SYMBOLS } from '../../model/problems/oracles/matrixShapes.js';
-import { BUILTIN_METHODS } from '../../model/reader/json.js';
-import { type GivenValues, withoutFormulas } from '../../model/simulation/cases/givenValues.js';
-import { methodParameters } from '../../model/simulation/run/methodParameters.js';
-import { interpretFloat } from '../../model/simulation/setup/interpret.js';
-import { inEngineSymbols, methodParameterTexts, symbolText } from '../../model/simulation/text/describe.js';
-import { FLOAT32_SPACING, ITERATE_TOLERANCE } from '../../model/simulation/tolerances.js';
-import { sharedArena } from '../../numerics/arena.js';
-import { seededStreams, watchedStreams } from '../../numerics/random.js';
-import { floatField, floatsOf } from '../../numerics/spaces/float64.js';
-import { listCurves, type Subject } from '../experiments/curves.js';
-import { expectFormulas, withMethod } from '../theoremAt.js';
-import { type ComparisonProblem, drawingOracles, type NoiseSample } from './comparisonProblems.js';
+import { maxOf } from '../../common/arrays.ts';
+import { InstanceError, unsupportedOperation } from '../../common/errors.ts';
+import { bindToProblem } from '../../engines/reproduce/curves/standaloneMethod.ts';
+import { methodSymbols } from '../../engines/reproduce/plan/planRun.ts';
+import { solverSymbols } from '../../engines/solvers/userSolver.ts';
+import { evaluate, freeSymbols } from '../../language/ir/formula.ts';
+import type { MethodContext } from '../../model/definitions/methodContext.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { SHAPE_SYMBOLS } from '../../model/problems/oracles/matrixShapes.ts';
+import { BUILTIN_METHODS } from '../../model/reader/json.ts';
+import { type GivenValues, withoutFormulas } from '../../model/simulation/cases/givenValues.ts';
+import { methodParameters } from '../../model/simulation/run/methodParameters.ts';
+import { interpretFloat } from '../../model/simulation/setup/interpret.ts';
+import { inEngineSymbols, methodParameterTexts, symbolText } from '../../model/simulation/text/describe.ts';
+import { FLOAT32_SPACING, ITERATE_TOLERANCE } from '../../model/simulation/tolerances.ts';
+import { sharedArena } from '../../numerics/arena.ts';
+import { seededStreams, watchedStreams } from '../../numerics/random.ts';
+import { floatField, floatsOf } from '../../numerics/spaces/float64.ts';
+import { listCurves, type Subject } from '../experiments/curves.ts';
+import { expectFormulas, withMethod } from '../theoremAt.ts';
+import { type ComparisonProblem, drawingOracles, type NoiseSample } from './comparisonProblems.ts';
 
 type Values = Record<string, number>;
 

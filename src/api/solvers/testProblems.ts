@@ -1,32 +1,32 @@
 /** The use case `testProblems`: problems on which to test an implementation of a theorem's method. */
 
-import { type Control, reporter } from '../../common/control.js';
-import { InstanceError, UnsupportedError } from '../../common/errors.js';
-import { worstCase } from '../../engines/pep/worstCase.js';
-import { expectMethod } from '../../engines/reproduce/curves/runCurves.js';
-import { describeCase } from '../../engines/testing/verdict/describeTestCase.js';
-import { iterationText } from '../../language/print/notation.js';
-import type { Requirement } from '../../model/problems/assumption.js';
-import { checkHypotheses, sample } from '../../model/problems/generators.js';
-import { determinedParameters } from '../../model/simulation/cases/bindParameters.js';
-import { AS_GIVEN, AttemptsExhausted, drawTestCase } from '../../model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../model/simulation/cases/scenarioCombinations.js';
-import { simplerTestCases } from '../../model/simulation/cases/simplerTestCases.js';
-import { combinationOf, completeTestCase, parametersOf } from '../../model/simulation/cases/userTestCase.js';
-import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.js';
-import { type Library, requirementsOf } from '../../model/simulation/setup/registry.js';
-import type { NamedInstance, TestCase } from '../../model/simulation/setup/testCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { inEngineSymbols } from '../../model/simulation/text/describe.js';
-import { hash, shuffled, stream } from '../../numerics/random.js';
-import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.js';
+import { type Control, reporter } from '../../common/control.ts';
+import { InstanceError, UnsupportedError } from '../../common/errors.ts';
+import { worstCase } from '../../engines/pep/worstCase.ts';
+import { expectMethod } from '../../engines/reproduce/curves/runCurves.ts';
+import { describeCase } from '../../engines/testing/verdict/describeTestCase.ts';
+import { iterationText } from '../../language/print/notation.ts';
+import type { Requirement } from '../../model/problems/assumption.ts';
+import { checkHypotheses, sample } from '../../model/problems/generators.ts';
+import { determinedParameters } from '../../model/simulation/cases/bindParameters.ts';
+import { AS_GIVEN, AttemptsExhausted, drawTestCase } from '../../model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../model/simulation/cases/scenarioCombinations.ts';
+import { simplerTestCases } from '../../model/simulation/cases/simplerTestCases.ts';
+import { combinationOf, completeTestCase, parametersOf } from '../../model/simulation/cases/userTestCase.ts';
+import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.ts';
+import { type Library, requirementsOf } from '../../model/simulation/setup/registry.ts';
+import type { NamedInstance, TestCase } from '../../model/simulation/setup/testCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { inEngineSymbols } from '../../model/simulation/text/describe.ts';
+import { hash, shuffled, stream } from '../../numerics/random.ts';
+import { resolveTheorem, type TheoremInput, type UserDefinitions } from '../handbook.ts';
 import {
   describeProblem,
   drawFromScenario,
   objectivesSatisfying,
   type ProblemDescription,
   type ProblemReference,
-} from '../problems.js';
+} from '../problems.ts';
 
 type Values = Readonly<Record<string, number>>;
 

@@ -1,9 +1,9 @@
 /** Lists what the files of the survey's rows contain. It parses no theorem, so that each thread reads only its own. */
 
-import { surveyRows } from '../../../scenarios/survey/index.generated.js';
-import { InstanceError } from '../../common/errors.js';
-import { SETTINGS, type SurveyPosition, type SurveySetting } from '../../model/definitions/surveyPosition.js';
-import type { Finding, MethodRow, NetworkSize, SurveyCell } from '../../model/reader/fields/surveyRow.js';
+import { surveyRows } from '../../../scenarios/survey/index.generated.ts';
+import { InstanceError } from '../../common/errors.ts';
+import { SETTINGS, type SurveyPosition, type SurveySetting } from '../../model/definitions/surveyPosition.ts';
+import type { Finding, MethodRow, NetworkSize, SurveyCell } from '../../model/reader/fields/surveyRow.ts';
 
 export { surveyRows };
 

@@ -1,10 +1,10 @@
 /** Collects the flags of `analyze` and `--data` that describe a data file and its loss. */
 
-import { DATA_OPTIONS, type DataOptions, type DataWithLoss } from '../../api/data.js';
-import { readDataFile } from '../../api/node/dataFile.js';
-import type { Control } from '../../common/control.js';
-import { stderr } from '../terminal/streams.js';
-import { UsageError } from '../terminal/usage.js';
+import { DATA_OPTIONS, type DataOptions, type DataWithLoss } from '../../api/data.ts';
+import { readDataFile } from '../../api/node/dataFile.ts';
+import type { Control } from '../../common/control.ts';
+import { stderr } from '../terminal/streams.ts';
+import { UsageError } from '../terminal/usage.ts';
 
 export function dataOptions(flags: DataOptions): DataOptions {
   const given = Object.entries(flags).filter(([name]) => DATA_OPTIONS.includes(name));

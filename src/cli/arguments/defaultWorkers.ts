@@ -1,7 +1,7 @@
 /** Chooses the number of worker threads from the cores and the memory of the machine. */
 
 import { availableParallelism, freemem, totalmem } from 'node:os';
-import { UsageError } from '../terminal/usage.js';
+import { UsageError } from '../terminal/usage.ts';
 
 /** A worker of the survey was measured at up to 0.58 GB. */
 const BYTES_PER_WORKER = 0.7e9;

@@ -1,6 +1,6 @@
 /** Converts between the command-line flags that state a theorem and its JSON form. */
 
-import { library } from '../../api/handbook.js';
+import { library } from '../../api/handbook.ts';
 import {
   BUILTIN_METHOD_NAMES,
   type InlineJson,
@@ -8,12 +8,12 @@ import {
   type TheoremJson,
   UNTITLED_ID,
   withFixedSymbols,
-} from '../../api/theoremJson.js';
-import { shellWord } from '../../common/shell.js';
-import { didYouMean } from '../../common/suggestions.js';
-import { stderr } from '../terminal/streams.js';
-import { isCodeFile, UsageError } from '../terminal/usage.js';
-import { defineInline, type InlineTheorem } from '../theorems/loadTheoremFiles.js';
+} from '../../api/theoremJson.ts';
+import { shellWord } from '../../common/shell.ts';
+import { didYouMean } from '../../common/suggestions.ts';
+import { stderr } from '../terminal/streams.ts';
+import { isCodeFile, UsageError } from '../terminal/usage.ts';
+import { defineInline, type InlineTheorem } from '../theorems/loadTheoremFiles.ts';
 
 /** The flags that state a theorem on the command line. */
 export interface InlineFlags {

@@ -1,14 +1,14 @@
 /** Defines the options of the command line and parses their values. */
 
 import { type Command, Option } from 'commander';
-import { isLevel, LEVEL_NAMES } from '../../api/levels.js';
-import type { Shard } from '../../api/tasks.js';
-import { formatValue } from '../../common/errors.js';
-import type { Level } from '../../model/simulation/effort.js';
-import { FILE_FORMATS } from '../files/fileFormats.js';
-import type { CommandFiles } from '../files/files.js';
-import { UsageError } from '../terminal/usage.js';
-import { defaultWorkers } from './defaultWorkers.js';
+import { isLevel, LEVEL_NAMES } from '../../api/levels.ts';
+import type { Shard } from '../../api/tasks.ts';
+import { formatValue } from '../../common/errors.ts';
+import type { Level } from '../../model/simulation/effort.ts';
+import { FILE_FORMATS } from '../files/fileFormats.ts';
+import type { CommandFiles } from '../files/files.ts';
+import { UsageError } from '../terminal/usage.ts';
+import { defaultWorkers } from './defaultWorkers.ts';
 
 function invalidValue(flag: string, expected: string, received: string, advice = ''): UsageError {
   return new UsageError({ where: flag, expected, received, advice });
@@ -122,12 +122,11 @@ const option = <T>(flags: string, description: string, parse: (text: string) => 
 
 /** An option that names a file to write, in one of some formats. */
 export class OutputOption extends Option {
-  constructor(
-    flags: string,
-    readonly formats: readonly (keyof typeof FILE_FORMATS)[],
-    description: string,
-  ) {
+  readonly formats: readonly (keyof typeof FILE_FORMATS)[];
+
+  constructor(flags: string, formats: readonly (keyof typeof FILE_FORMATS)[], description: string) {
     super(flags, description);
+    this.formats = formats;
   }
 }
 

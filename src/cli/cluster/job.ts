@@ -1,6 +1,6 @@
 /** Describes a cluster job, and builds the shell commands that it runs. */
 
-import { shellLine } from '../../common/shell.js';
+import { shellLine } from '../../common/shell.ts';
 
 /** A command that is divided into shards. */
 export interface ClusterJob {

@@ -1,8 +1,8 @@
 /** Calls the Slurm commands sbatch, squeue and scancel, and translates their errors. */
 
 import { spawn, spawnSync } from 'node:child_process';
-import { didYouMean } from '../../common/suggestions.js';
-import { UsageError } from '../terminal/usage.js';
+import { didYouMean } from '../../common/suggestions.ts';
+import { UsageError } from '../terminal/usage.ts';
 
 /** An entry of Slurm's queue: one task of a job array, or a single job. */
 export interface QueuedTask {

@@ -1,7 +1,7 @@
 /** Builds the Slurm batch scripts of a cluster job. */
 
-import { shellLine } from '../../common/shell.js';
-import { type ClusterJob, mergeLines, shardLine } from './job.js';
+import { shellLine } from '../../common/shell.ts';
+import { type ClusterJob, mergeLines, shardLine } from './job.ts';
 
 /** Returns the script of the job array, which has one task per pending shard. */
 export function arrayScript(job: ClusterJob): string {

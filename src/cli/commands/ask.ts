@@ -1,21 +1,21 @@
 /** The command `ask`: infers a formula for each `?` of a theorem, and can write it into the file. */
-import { type AskOptions, type AskResult, hasUnknowns, ask as infer } from '../../api/ask.js';
-import { explainAnswer } from '../../output/format/answer.js';
-import { insertAnswer, insertProof } from '../../output/format/theoremSource.js';
-import type { InlineOptions } from '../arguments/inlineTheorem.js';
-import { editSource } from '../files/files.js';
-import { ResultLog } from '../files/resultLog.js';
-import { fingerprintOf } from '../files/results.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { EXIT, UsageError } from '../terminal/usage.js';
-import { loadWorkspace } from '../theorems/loadTheoremFiles.js';
+import { type AskOptions, type AskResult, hasUnknowns, ask as infer } from '../../api/ask.ts';
+import { explainAnswer } from '../../output/format/answer.ts';
+import { insertAnswer, insertProof } from '../../output/format/theoremSource.ts';
+import type { InlineOptions } from '../arguments/inlineTheorem.ts';
+import { editSource } from '../files/files.ts';
+import { ResultLog } from '../files/resultLog.ts';
+import { fingerprintOf } from '../files/results.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { EXIT, UsageError } from '../terminal/usage.ts';
+import { loadWorkspace } from '../theorems/loadTheoremFiles.ts';
 import {
   printReport,
   progressLines,
   requirePep,
   type SelectedTheorem,
   selectTheorem,
-} from '../theorems/singleTheorem.js';
+} from '../theorems/singleTheorem.ts';
 
 interface Options extends InlineOptions, AskOptions {
   readonly write?: boolean;

@@ -6,14 +6,14 @@ import {
   builtinKeywords,
   builtins as findBuiltins,
   scenarioCoverage,
-} from '../../api/builtins.js';
-import { maxOf } from '../../common/arrays.js';
-import { shellWord } from '../../common/shell.js';
-import { didYouMean } from '../../common/suggestions.js';
-import { bold, dim, wrapped } from '../../output/format/table.js';
-import { stdout } from '../terminal/streams.js';
-import { UsageError } from '../terminal/usage.js';
-import { findInHandbook } from '../theorems/handbook.js';
+} from '../../api/builtins.ts';
+import { maxOf } from '../../common/arrays.ts';
+import { shellWord } from '../../common/shell.ts';
+import { didYouMean } from '../../common/suggestions.ts';
+import { bold, dim, wrapped } from '../../output/format/table.ts';
+import { stdout } from '../terminal/streams.ts';
+import { UsageError } from '../terminal/usage.ts';
+import { findInHandbook } from '../theorems/handbook.ts';
 
 /** An example of how a theorem uses each kind of name. */
 const USE: Readonly<Record<Builtin['kind'], string>> = {

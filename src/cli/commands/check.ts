@@ -1,29 +1,29 @@
 /** The `check` command: searches for counterexamples to theorems, and checks their proofs. */
 
 import { randomInt } from 'node:crypto';
-import { hasPlaceholders } from '../../api/check.js';
-import { checkScenario } from '../../api/checkScenario.js';
-import type { Shard } from '../../api/tasks.js';
-import { listTasks, selectShard, type WorkPlan } from '../../api/tasks.js';
-import { append } from '../../common/arrays.js';
-import { formatError } from '../../common/errors.js';
-import type { Verdict } from '../../engines/testing/verdict/verdict.js';
-import type { Level } from '../../model/simulation/effort.js';
-import { type InlineOptions, printInferred } from '../arguments/inlineTheorem.js';
-import { incompleteCases, type JUnitCase, junitCase, withJUnitReport } from '../files/junit.js';
-import { fingerprintOf, ResultFolder } from '../files/results.js';
-import { checkReport, statusOf, writeReports } from '../reports/checkReport.js';
-import { verdictsOf } from '../reports/checkSummary.js';
-import { scenarioReport } from '../reports/scenarioReport.js';
-import { checkAll } from '../tasks/checkRunner.js';
-import { checkSeeds } from '../tasks/seeds.js';
-import { printIncomplete } from '../tasks/taskRunner.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { EXIT } from '../terminal/usage.js';
-import { saveCounterexamples } from '../theorems/counterexampleFile.js';
-import { fileOf, loadedTheorem, loadWorkspace, select, type Workspace } from '../theorems/loadTheoremFiles.js';
-import { selectTheorem } from '../theorems/singleTheorem.js';
-import { search, searchFurther } from './search.js';
+import { hasPlaceholders } from '../../api/check.ts';
+import { checkScenario } from '../../api/checkScenario.ts';
+import type { Shard } from '../../api/tasks.ts';
+import { listTasks, selectShard, type WorkPlan } from '../../api/tasks.ts';
+import { append } from '../../common/arrays.ts';
+import { formatError } from '../../common/errors.ts';
+import type { Verdict } from '../../engines/testing/verdict/verdict.ts';
+import type { Level } from '../../model/simulation/effort.ts';
+import { type InlineOptions, printInferred } from '../arguments/inlineTheorem.ts';
+import { incompleteCases, type JUnitCase, junitCase, withJUnitReport } from '../files/junit.ts';
+import { fingerprintOf, ResultFolder } from '../files/results.ts';
+import { checkReport, statusOf, writeReports } from '../reports/checkReport.ts';
+import { verdictsOf } from '../reports/checkSummary.ts';
+import { scenarioReport } from '../reports/scenarioReport.ts';
+import { checkAll } from '../tasks/checkRunner.ts';
+import { checkSeeds } from '../tasks/seeds.ts';
+import { printIncomplete } from '../tasks/taskRunner.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { EXIT } from '../terminal/usage.ts';
+import { saveCounterexamples } from '../theorems/counterexampleFile.ts';
+import { fileOf, loadedTheorem, loadWorkspace, select, type Workspace } from '../theorems/loadTheoremFiles.ts';
+import { selectTheorem } from '../theorems/singleTheorem.ts';
+import { search, searchFurther } from './search.ts';
 
 export interface CheckPlanOptions {
   readonly seed: number;
@@ -99,7 +99,7 @@ async function checkArguments(args: string[], options: Options, cases: JUnitCase
   if (checked.signal) return EXIT[checked.signal];
   // A theorem with a `?` makes no claim yet, so it is answered instead of checked.
   for (const id of queries)
-    (await import('./ask.js')).printAnswers(selectTheorem(workspace, id), {
+    (await import('./ask.ts')).printAnswers(selectTheorem(workspace, id), {
       json: options.json,
       quiet: options.quiet,
       proof: false,
@@ -116,9 +116,9 @@ async function checkArguments(args: string[], options: Options, cases: JUnitCase
  */
 async function verdictPlotter(file: string): Promise<(verdicts: readonly Verdict[]) => void> {
   const [{ plotFormat, writeFigures }, { orderFigure }, { verdictFigure }] = await Promise.all([
-    import('../pages/plot.js'),
-    import('../../output/plots/order.js'),
-    import('../../output/plots/verdict.js'),
+    import('../pages/plot.ts'),
+    import('../../output/plots/order.ts'),
+    import('../../output/plots/verdict.ts'),
   ]);
   const format = plotFormat(file);
   return (verdicts) => {

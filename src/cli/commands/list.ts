@@ -1,15 +1,15 @@
 /** The `list` command: prints theorems or their counts. */
 
-import type { ListEntry } from '../../api/catalog/listEntry.js';
-import { namesSurvey } from '../../api/catalog/surveySources.js';
-import { countEvidence, type ListResult, list as listTheorems } from '../../api/list.js';
-import { maxOf } from '../../common/arrays.js';
-import { COLUMNS } from '../../common/layout.js';
-import { bold, dim, wrapped } from '../../output/format/table.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { EXIT } from '../terminal/usage.js';
-import { handbook } from '../theorems/handbook.js';
-import { parseFileArgument, unknownTheoremError } from '../theorems/names.js';
+import type { ListEntry } from '../../api/catalog/listEntry.ts';
+import { namesSurvey } from '../../api/catalog/surveySources.ts';
+import { countEvidence, type ListResult, list as listTheorems } from '../../api/list.ts';
+import { maxOf } from '../../common/arrays.ts';
+import { COLUMNS } from '../../common/layout.ts';
+import { bold, dim, wrapped } from '../../output/format/table.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { EXIT } from '../terminal/usage.ts';
+import { handbook } from '../theorems/handbook.ts';
+import { parseFileArgument, unknownTheoremError } from '../theorems/names.ts';
 
 interface Options {
   readonly counts?: boolean;
@@ -39,8 +39,8 @@ export async function list(args: string[], { counts, json }: Options): Promise<n
 /** Only this path loads theorems, so it imports the loader on demand. */
 async function fromFiles(args: readonly string[]): Promise<Listing> {
   const [{ loadWorkspace, select }, { listEntry }] = await Promise.all([
-    import('../theorems/loadTheoremFiles.js'),
-    import('../../api/catalog/listEntry.js'),
+    import('../theorems/loadTheoremFiles.ts'),
+    import('../../api/catalog/listEntry.ts'),
   ]);
   const workspace = await loadWorkspace(args);
   const ids = select(workspace, args);

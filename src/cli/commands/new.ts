@@ -1,11 +1,11 @@
 /** The `new` command: creates a theorem, method, assumption or scenario file from a template. */
 
 import { existsSync, readFileSync } from 'node:fs';
-import { newFile } from '../../api/newFile.js';
-import { shellPath } from '../../common/shell.js';
-import { writeNew } from '../files/files.js';
-import { stdout } from '../terminal/streams.js';
-import { EXIT } from '../terminal/usage.js';
+import { newFile } from '../../api/newFile.ts';
+import { shellPath } from '../../common/shell.ts';
+import { writeNew } from '../files/files.ts';
+import { stdout } from '../terminal/streams.ts';
+import { EXIT } from '../terminal/usage.ts';
 
 const readTemplate = (kind: string): string =>
   readFileSync(new URL(`../cli/templates/${kind}.ts`, import.meta.url), 'utf8');

@@ -1,19 +1,19 @@
 /** The command `prove`: checks or searches for proofs, exports them, and computes the best linear rate. */
-import { bestRate } from '../../api/bestRate.js';
-import { checkWithLean, explainLeanAnswer, type LeanAnswer } from '../../api/node/lean.js';
-import { type ProveResult, prove as proveClaim } from '../../api/prove.js';
-import type { Shard } from '../../api/tasks.js';
-import { InstanceError, UnsupportedError } from '../../common/errors.js';
-import { explainBestRate, explainProof } from '../../output/format/proof.js';
-import { insertProof } from '../../output/format/theoremSource.js';
-import type { InlineOptions } from '../arguments/inlineTheorem.js';
-import { withChecksumLine } from '../files/checksums.js';
-import { editSource, expectWritable, writeOutput } from '../files/files.js';
-import { proveAll } from '../tasks/proveAll.js';
-import { stdout } from '../terminal/streams.js';
-import { EXIT, UsageError } from '../terminal/usage.js';
-import { loadWorkspace, select } from '../theorems/loadTheoremFiles.js';
-import { printReport, progressLines, type SelectedTheorem, selectTheorem } from '../theorems/singleTheorem.js';
+import { bestRate } from '../../api/bestRate.ts';
+import { checkWithLean, explainLeanAnswer, type LeanAnswer } from '../../api/node/lean.ts';
+import { type ProveResult, prove as proveClaim } from '../../api/prove.ts';
+import type { Shard } from '../../api/tasks.ts';
+import { InstanceError, UnsupportedError } from '../../common/errors.ts';
+import { explainBestRate, explainProof } from '../../output/format/proof.ts';
+import { insertProof } from '../../output/format/theoremSource.ts';
+import type { InlineOptions } from '../arguments/inlineTheorem.ts';
+import { withChecksumLine } from '../files/checksums.ts';
+import { editSource, expectWritable, writeOutput } from '../files/files.ts';
+import { proveAll } from '../tasks/proveAll.ts';
+import { stdout } from '../terminal/streams.ts';
+import { EXIT, UsageError } from '../terminal/usage.ts';
+import { loadWorkspace, select } from '../theorems/loadTheoremFiles.ts';
+import { printReport, progressLines, type SelectedTheorem, selectTheorem } from '../theorems/singleTheorem.ts';
 
 interface Options extends InlineOptions {
   readonly claimIndex?: number;

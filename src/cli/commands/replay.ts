@@ -1,24 +1,24 @@
 /** The `replay` command: recomputes a counterexample with the theorem as it is now. */
 
-import { type ReplayResult, replay as recompute, replayOptions } from '../../api/replay.js';
-import { theoremFromInline } from '../../api/theoremJson.js';
-import { BoundlabError } from '../../common/errors.js';
-import { FileError } from '../../common/fileError.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { explainReplay } from '../../output/format/replay.js';
-import { green, red, yellow } from '../../output/format/table.js';
-import type { InlineOptions } from '../arguments/inlineTheorem.js';
-import { exportNameOf } from '../files/sharedNames.js';
-import { stdout } from '../terminal/streams.js';
-import { EXIT, UsageError } from '../terminal/usage.js';
+import { type ReplayResult, replay as recompute, replayOptions } from '../../api/replay.ts';
+import { theoremFromInline } from '../../api/theoremJson.ts';
+import { BoundlabError } from '../../common/errors.ts';
+import { FileError } from '../../common/fileError.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { explainReplay } from '../../output/format/replay.ts';
+import { green, red, yellow } from '../../output/format/table.ts';
+import type { InlineOptions } from '../arguments/inlineTheorem.ts';
+import { exportNameOf } from '../files/sharedNames.ts';
+import { stdout } from '../terminal/streams.ts';
+import { EXIT, UsageError } from '../terminal/usage.ts';
 import {
   type CounterexampleFile,
   locateSource,
   parseCounterexample,
   readCounterexample,
-} from '../theorems/counterexampleFile.js';
-import { loadWorkspace, presentation, selectOne, type Workspace } from '../theorems/loadTheoremFiles.js';
-import { selectTheorem } from '../theorems/singleTheorem.js';
+} from '../theorems/counterexampleFile.ts';
+import { loadWorkspace, presentation, selectOne, type Workspace } from '../theorems/loadTheoremFiles.ts';
+import { selectTheorem } from '../theorems/singleTheorem.ts';
 
 interface Options extends InlineOptions {
   readonly counterexample?: unknown;

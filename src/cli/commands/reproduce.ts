@@ -2,28 +2,28 @@
 
 import { existsSync } from 'node:fs';
 import { extname } from 'node:path';
-import type { DataOptions } from '../../api/data.js';
-import { findCell, isCellName, nameCell } from '../../api/experiments/cells.js';
-import { expectExperiment } from '../../api/experiments/declaredExperiments.js';
-import type { ExperimentOptions } from '../../api/experiments/experimentOptions.js';
-import { rateTable } from '../../api/experiments/rateTable.js';
-import { listExperiments, reproduceTheorem } from '../../api/experiments/reproduceTheorem.js';
-import { outcomeOfStatuses } from '../../api/survey/survey.js';
-import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
-import type { Reproduction } from '../../engines/reproduce/result/reproduction.js';
-import { explainReproduction, formatSlope } from '../../output/format/reproduction.js';
-import { columns, green, red } from '../../output/format/table.js';
-import { reproductionSvg } from '../../output/plots/reproduction.js';
-import { resultsFigure } from '../../output/plots/results.js';
-import { dataOptions, dataProblem } from '../arguments/dataFile.js';
-import type { InlineOptions } from '../arguments/inlineTheorem.js';
-import { expectWritable, writeMarkup } from '../files/files.js';
-import { fingerprintOf, ResultFolder } from '../files/results.js';
-import { figurePage } from '../pages/figurePage.js';
-import { showProgress } from '../terminal/progress.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { EXIT_BY_OUTCOME, UsageError } from '../terminal/usage.js';
-import { loadedTheorem, loadWorkspace, select, theoremOf, type Workspace } from '../theorems/loadTheoremFiles.js';
+import type { DataOptions } from '../../api/data.ts';
+import { findCell, isCellName, nameCell } from '../../api/experiments/cells.ts';
+import { expectExperiment } from '../../api/experiments/declaredExperiments.ts';
+import type { ExperimentOptions } from '../../api/experiments/experimentOptions.ts';
+import { rateTable } from '../../api/experiments/rateTable.ts';
+import { listExperiments, reproduceTheorem } from '../../api/experiments/reproduceTheorem.ts';
+import { outcomeOfStatuses } from '../../api/survey/survey.ts';
+import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.ts';
+import type { Reproduction } from '../../engines/reproduce/result/reproduction.ts';
+import { explainReproduction, formatSlope } from '../../output/format/reproduction.ts';
+import { columns, green, red } from '../../output/format/table.ts';
+import { reproductionSvg } from '../../output/plots/reproduction.ts';
+import { resultsFigure } from '../../output/plots/results.ts';
+import { dataOptions, dataProblem } from '../arguments/dataFile.ts';
+import type { InlineOptions } from '../arguments/inlineTheorem.ts';
+import { expectWritable, writeMarkup } from '../files/files.ts';
+import { fingerprintOf, ResultFolder } from '../files/results.ts';
+import { figurePage } from '../pages/figurePage.ts';
+import { showProgress } from '../terminal/progress.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { EXIT_BY_OUTCOME, UsageError } from '../terminal/usage.ts';
+import { loadedTheorem, loadWorkspace, select, theoremOf, type Workspace } from '../theorems/loadTheoremFiles.ts';
 
 interface Options
   extends Pick<ExperimentOptions, 'experiment' | 'seed' | 'runs' | 'model' | 'set' | 'tune'>,

@@ -1,26 +1,26 @@
 /** The `run` command: prints both sides of each claim for one test case, and writes plots and data files. */
 
-import type { DataOptions, DataWithLoss } from '../../api/data.js';
-import type { RecordColumn } from '../../api/experiments/records.js';
-import { type RunOptions, runMethods } from '../../api/experiments/run.js';
+import type { DataOptions, DataWithLoss } from '../../api/data.ts';
+import type { RecordColumn } from '../../api/experiments/records.ts';
+import { type RunOptions, runMethods } from '../../api/experiments/run.ts';
 import {
   type SimulationOptions,
   type SimulationRow,
   type SimulationTable,
   simulateTestCase,
-} from '../../api/experiments/simulateTestCase.js';
-import { problemOfFile } from '../../api/problem/realData.js';
-import { theoremAt } from '../../api/theoremAt.js';
-import { formatRows } from '../../common/layout.js';
-import type { ResultTable } from '../../engines/reproduce/result/resultTable.js';
-import type { LoadedTheorem } from '../../model/simulation/setup/registry.js';
-import { columns, dim, shortNumber } from '../../output/format/table.js';
-import { dataProblem, dataProgress } from '../arguments/dataFile.js';
-import type { InlineOptions } from '../arguments/inlineTheorem.js';
-import { expectWritable, writeOutput } from '../files/files.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { UsageError } from '../terminal/usage.js';
-import { loadedTheorem, loadWorkspace, selectOne } from '../theorems/loadTheoremFiles.js';
+} from '../../api/experiments/simulateTestCase.ts';
+import { problemOfFile } from '../../api/problem/realData.ts';
+import { theoremAt } from '../../api/theoremAt.ts';
+import { formatRows } from '../../common/layout.ts';
+import type { ResultTable } from '../../engines/reproduce/result/resultTable.ts';
+import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
+import { columns, dim, shortNumber } from '../../output/format/table.ts';
+import { dataProblem, dataProgress } from '../arguments/dataFile.ts';
+import type { InlineOptions } from '../arguments/inlineTheorem.ts';
+import { expectWritable, writeOutput } from '../files/files.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { UsageError } from '../terminal/usage.ts';
+import { loadedTheorem, loadWorkspace, selectOne } from '../theorems/loadTheoremFiles.ts';
 
 interface Options extends SimulationOptions, DataOptions, InlineOptions, Pick<RunOptions, 'tune'> {
   readonly data?: string;
@@ -33,7 +33,7 @@ interface Options extends SimulationOptions, DataOptions, InlineOptions, Pick<Ru
 
 export async function run([argument, ...files]: string[], options: Options): Promise<number> {
   const { json, plot, parquet } = options;
-  const plotting = plot === undefined ? undefined : await import('../pages/plot.js');
+  const plotting = plot === undefined ? undefined : await import('../pages/plot.ts');
   const format = plot === undefined ? undefined : plotting?.plotFormat(plot);
   if (parquet !== undefined) expectWritable(parquet);
   const workspace = await loadWorkspace([argument, ...files], options.inline);
@@ -48,7 +48,7 @@ export async function run([argument, ...files]: string[], options: Options): Pro
   const { plots, records, table, report } = data ? runOnData(theorem, data, options) : simulate(theorem, options);
   if (plot && format && plots) plotting?.writePlot(plot, format, plots);
   if (parquet && records)
-    writeOutput(parquet, (await import('../files/parquet.js')).toParquet(records.columns, records.metadata));
+    writeOutput(parquet, (await import('../files/parquet.ts')).toParquet(records.columns, records.metadata));
   stdout().write(json ? `${JSON.stringify(table, encodeNonFinite)}\n` : `${report}\n`);
   for (const file of [plot, parquet]) if (file !== undefined) stderr().write(`Wrote ${file}.\n`);
   return 0;

@@ -1,24 +1,24 @@
 /** The long adversarial search of `check --budget` and `check --evaluations`, on worker threads. */
 
-import { addSearchRounds, bestRound, canSearchFurther } from '../../api/search.js';
-import type { Shard } from '../../api/tasks.js';
-import { listTasks, ROUND_EVALUATIONS, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
-import { formatError } from '../../common/errors.js';
-import { formatRatio, formatRows, joinSections, plural } from '../../common/layout.js';
-import type { Exploration } from '../../engines/testing/search/explore.js';
-import type { Counterexample } from '../../engines/testing/verdict/verdict.js';
-import { atText, counterexampleLines, testCaseRows } from '../../output/format/counterexample.js';
-import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../output/format/explain.js';
-import { shortNumber } from '../../output/format/table.js';
-import { type InlineOptions, printInferred } from '../arguments/inlineTheorem.js';
-import { fingerprintOf, ResultFolder, unfinished } from '../files/results.js';
-import type { CheckedReports } from '../tasks/checkRunner.js';
-import { printIncomplete, runTasks } from '../tasks/taskRunner.js';
-import { errorText, type SerializedError } from '../terminal/serializeError.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { EXIT, EXIT_BY_OUTCOME, isCodeFile, UsageError } from '../terminal/usage.js';
-import { saveCounterexample } from '../theorems/counterexampleFile.js';
-import { loadWorkspace, presentation, selectOne, type Workspace } from '../theorems/loadTheoremFiles.js';
+import { addSearchRounds, bestRound, canSearchFurther } from '../../api/search.ts';
+import type { Shard } from '../../api/tasks.ts';
+import { listTasks, ROUND_EVALUATIONS, selectShard, type Task, type WorkPlan } from '../../api/tasks.ts';
+import { formatError } from '../../common/errors.ts';
+import { formatRatio, formatRows, joinSections, plural } from '../../common/layout.ts';
+import type { Exploration } from '../../engines/testing/search/explore.ts';
+import type { Counterexample } from '../../engines/testing/verdict/verdict.ts';
+import { atText, counterexampleLines, testCaseRows } from '../../output/format/counterexample.ts';
+import { HOLDS, headlineLines, INCONCLUSIVE, replayCommand, VIOLATED } from '../../output/format/explain.ts';
+import { shortNumber } from '../../output/format/table.ts';
+import { type InlineOptions, printInferred } from '../arguments/inlineTheorem.ts';
+import { fingerprintOf, ResultFolder, unfinished } from '../files/results.ts';
+import type { CheckedReports } from '../tasks/checkRunner.ts';
+import { printIncomplete, runTasks } from '../tasks/taskRunner.ts';
+import { errorText, type SerializedError } from '../terminal/serializeError.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { EXIT, EXIT_BY_OUTCOME, isCodeFile, UsageError } from '../terminal/usage.ts';
+import { saveCounterexample } from '../theorems/counterexampleFile.ts';
+import { loadWorkspace, presentation, selectOne, type Workspace } from '../theorems/loadTheoremFiles.ts';
 
 export interface SearchPlanOptions {
   readonly seed: number;

@@ -1,15 +1,15 @@
 /** The `show` command: prints a theorem's statement, assumptions and sources. */
 
-import { show as describe, type TheoremDescription } from '../../api/show.js';
-import { worstOverBound } from '../../api/tightness.js';
-import { COLUMNS, plural } from '../../common/layout.js';
-import { derivationHint } from '../../output/format/proof.js';
-import { bold, columns, shortNumber, wrapped } from '../../output/format/table.js';
-import { type ClaimText, claimTexts, pseudocodeText } from '../../output/statement/plainText.js';
-import type { Stated } from '../../output/statement/typesetTheorem.js';
-import type { InlineOptions } from '../arguments/inlineTheorem.js';
-import { stdout } from '../terminal/streams.js';
-import { loadedTheorem, loadWorkspace, selectOne } from '../theorems/loadTheoremFiles.js';
+import { show as describe, type TheoremDescription } from '../../api/show.ts';
+import { worstOverBound } from '../../api/tightness.ts';
+import { COLUMNS, plural } from '../../common/layout.ts';
+import { derivationHint } from '../../output/format/proof.ts';
+import { bold, columns, shortNumber, wrapped } from '../../output/format/table.ts';
+import { type ClaimText, claimTexts, pseudocodeText } from '../../output/statement/plainText.ts';
+import type { Stated } from '../../output/statement/typesetTheorem.ts';
+import type { InlineOptions } from '../arguments/inlineTheorem.ts';
+import { stdout } from '../terminal/streams.ts';
+import { loadedTheorem, loadWorkspace, selectOne } from '../theorems/loadTheoremFiles.ts';
 
 interface Options extends InlineOptions {
   readonly json?: boolean;

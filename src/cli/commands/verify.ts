@@ -1,12 +1,12 @@
 /** The command `verify`: checks a certificate or a proof file in exact arithmetic. */
-import { readText } from '../../api/node/text.js';
-import { verify as verifyFile } from '../../api/verify.js';
-import { FileError, systemReason } from '../../common/fileError.js';
-import { explainVerification } from '../../output/format/proof.js';
-import { bold } from '../../output/format/table.js';
-import { stdout } from '../terminal/streams.js';
-import { EXIT } from '../terminal/usage.js';
-import { loadWorkspace } from '../theorems/loadTheoremFiles.js';
+import { readText } from '../../api/node/text.ts';
+import { verify as verifyFile } from '../../api/verify.ts';
+import { FileError, systemReason } from '../../common/fileError.ts';
+import { explainVerification } from '../../output/format/proof.ts';
+import { bold } from '../../output/format/table.ts';
+import { stdout } from '../terminal/streams.ts';
+import { EXIT } from '../terminal/usage.ts';
+import { loadWorkspace } from '../theorems/loadTheoremFiles.ts';
 
 export async function verify([path, ...theorems]: string[], { json }: { json?: boolean }): Promise<number> {
   const content = readFile(path);

@@ -5,16 +5,16 @@ import {
   type ComparedWorstCase,
   worstCase as solve,
   type WorstCaseOptions,
-} from '../../api/worstCase.js';
-import { explainWorstCase } from '../../output/format/worstCase.js';
-import type { InlineOptions } from '../arguments/inlineTheorem.js';
-import { FILE_FORMATS } from '../files/fileFormats.js';
-import { defaultOutputPath, expectWritable, writeOutput } from '../files/files.js';
-import { solverProgress } from '../terminal/solverProgress.js';
-import { stdout } from '../terminal/streams.js';
-import { EXIT } from '../terminal/usage.js';
-import { loadWorkspace } from '../theorems/loadTheoremFiles.js';
-import { printReport, requirePep, selectTheorem } from '../theorems/singleTheorem.js';
+} from '../../api/worstCase.ts';
+import { explainWorstCase } from '../../output/format/worstCase.ts';
+import type { InlineOptions } from '../arguments/inlineTheorem.ts';
+import { FILE_FORMATS } from '../files/fileFormats.ts';
+import { defaultOutputPath, expectWritable, writeOutput } from '../files/files.ts';
+import { solverProgress } from '../terminal/solverProgress.ts';
+import { stdout } from '../terminal/streams.ts';
+import { EXIT } from '../terminal/usage.ts';
+import { loadWorkspace } from '../theorems/loadTheoremFiles.ts';
+import { printReport, requirePep, selectTheorem } from '../theorems/singleTheorem.ts';
 
 interface Options extends InlineOptions, Omit<WorstCaseOptions, 'certify' | 'export'> {
   /** The file for the certificate, or `true` for the default name. */

@@ -1,7 +1,7 @@
 /** The formats of output files, and how to recognize a file that boundlab wrote. The name of a file never decides. */
 
 import { readFileSync } from 'node:fs';
-import { hasChecksumField, hasChecksumLine } from './checksums.js';
+import { hasChecksumField, hasChecksumLine } from './checksums.ts';
 
 /** Tests whether the contents of a file are an earlier output, which may be replaced. */
 export type FileFormat = (content: Buffer) => boolean;

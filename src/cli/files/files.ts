@@ -22,9 +22,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join, normalize, resolve, sep } from 'node:path';
-import { FileError, systemReason } from '../../common/fileError.js';
-import { withChecksumLine } from './checksums.js';
-import { FILE_FORMATS, type FileFormat, hasFormat } from './fileFormats.js';
+import { FileError, systemReason } from '../../common/fileError.ts';
+import { withChecksumLine } from './checksums.ts';
+import { FILE_FORMATS, type FileFormat, hasFormat } from './fileFormats.ts';
 
 const STDOUT = 1;
 const STDERR = 2;

@@ -1,16 +1,16 @@
 /** Writes results in the JUnit XML format, which continuous integration services display. */
 
 import { relative } from 'node:path';
-import { verdictStatus } from '../../api/verdictStatus.js';
-import { escaped } from '../../common/escaped.js';
-import type { Verdict } from '../../engines/testing/verdict/verdict.js';
-import { caveats } from '../../output/format/evidence.js';
-import { explainVerdict, formatIncomplete } from '../../output/format/explain.js';
-import { withSlashes } from '../terminal/paths.js';
-import { type SerializedError, serializeError } from '../terminal/serializeError.js';
-import { EXIT } from '../terminal/usage.js';
-import { expectWritable, writeOutput } from './files.js';
-import { exportNameOf } from './sharedNames.js';
+import { verdictStatus } from '../../api/verdictStatus.ts';
+import { escaped } from '../../common/escaped.ts';
+import type { Verdict } from '../../engines/testing/verdict/verdict.ts';
+import { caveats } from '../../output/format/evidence.ts';
+import { explainVerdict, formatIncomplete } from '../../output/format/explain.ts';
+import { withSlashes } from '../terminal/paths.ts';
+import { type SerializedError, serializeError } from '../terminal/serializeError.ts';
+import { EXIT } from '../terminal/usage.ts';
+import { expectWritable, writeOutput } from './files.ts';
+import { exportNameOf } from './sharedNames.ts';
 
 /** A theorem with its verdict, or with the error that prevented the check. */
 export type Report = { readonly id: string } & ({ readonly verdict: Verdict } | { readonly error: SerializedError });

@@ -1,7 +1,7 @@
 /** Writes the iterations of runs in the Parquet format. */
 
 import { parquetWriteBuffer } from 'hyparquet-writer';
-import type { RecordColumn } from '../../api/experiments/records.js';
+import type { RecordColumn } from '../../api/experiments/records.ts';
 
 /** Encodes integer columns as INT32 and the others as DOUBLE. `metadata` goes into the file's key-value metadata. */
 export function toParquet(columns: readonly RecordColumn[], metadata: Readonly<Record<string, unknown>>): Uint8Array {

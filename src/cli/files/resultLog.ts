@@ -1,9 +1,9 @@
 /** Saves the intermediate results of `ask --out`, so that an interrupted run can resume. */
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
-import type { ResultCache } from '../../engines/inference/cache.js';
-import { checksum } from './checksums.js';
-import { defaultOutputPath, expectWritable, unwritable } from './files.js';
+import type { ResultCache } from '../../engines/inference/cache.ts';
+import { checksum } from './checksums.ts';
+import { defaultOutputPath, expectWritable, unwritable } from './files.ts';
 
 /** JSON cannot represent infinities or NaN, so they are wrapped in an object. */
 const encodeNonFinite = (_: string, value: unknown): unknown =>

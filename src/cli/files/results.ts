@@ -3,17 +3,17 @@
 import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
-import { listTasks, type Task, taskFileName, type WorkPlan } from '../../api/tasks.js';
-import { formatValue } from '../../common/errors.js';
-import { FileError, systemReason } from '../../common/fileError.js';
-import { type Check, checkDefinition, flag, listOf, number, text } from '../../common/validateFields.js';
-import { VERSION } from '../../common/version.generated.js';
-import { stderr } from '../terminal/streams.js';
-import { UsageError } from '../terminal/usage.js';
-import type { UserInputs } from '../theorems/loadTheoremFiles.js';
-import { type Checksummed, checksum, withChecksumField } from './checksums.js';
-import { FILE_FORMATS, type FileFormat } from './fileFormats.js';
-import { defaultOutputPath, expectReplaceable, expectWritable, writeOutput } from './files.js';
+import { listTasks, type Task, taskFileName, type WorkPlan } from '../../api/tasks.ts';
+import { formatValue } from '../../common/errors.ts';
+import { FileError, systemReason } from '../../common/fileError.ts';
+import { type Check, checkDefinition, flag, listOf, number, text } from '../../common/validateFields.ts';
+import { VERSION } from '../../common/version.generated.ts';
+import { stderr } from '../terminal/streams.ts';
+import { UsageError } from '../terminal/usage.ts';
+import type { UserInputs } from '../theorems/loadTheoremFiles.ts';
+import { type Checksummed, checksum, withChecksumField } from './checksums.ts';
+import { FILE_FORMATS, type FileFormat } from './fileFormats.ts';
+import { defaultOutputPath, expectReplaceable, expectWritable, writeOutput } from './files.ts';
 
 /** The fields that every result file has. */
 export interface StoredResult {
@@ -62,10 +62,13 @@ const SCHEMA = 'boundlab/results@1';
 
 /** A folder with one file per finished task. Several shards may write to the same folder. */
 export class ResultFolder<T extends StoredResult> {
-  private constructor(
-    readonly folder: string,
-    readonly source: Fingerprint,
-  ) {}
+  readonly folder: string;
+  readonly source: Fingerprint;
+
+  private constructor(folder: string, source: Fingerprint) {
+    this.folder = folder;
+    this.source = source;
+  }
 
   /**
    * Opens or creates a folder.

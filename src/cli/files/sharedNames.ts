@@ -1,7 +1,7 @@
 /** Gives distinct ids to theorems of one name, such as the default exports of gd/rate.ts and sgd/rate.ts. */
 
 import { relative } from 'node:path';
-import { withSlashes } from '../terminal/paths.js';
+import { withSlashes } from '../terminal/paths.ts';
 
 /** Returns the names that stand for more than one definition. */
 export function sharedNames(definitions: readonly (readonly [name: string, definition: unknown])[]): Set<string> {

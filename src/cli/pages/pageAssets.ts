@@ -2,7 +2,7 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { FileError, systemReason } from '../../common/fileError.js';
+import { FileError, systemReason } from '../../common/fileError.ts';
 
 /** @throws FileError if the file has not been built. */
 export function readAsset(name: string): Buffer {

@@ -1,16 +1,16 @@
 /** Writes the file of `--plot` as an HTML page or as an image. */
 
 import { extname } from 'node:path';
-import type { ResultTable } from '../../engines/reproduce/result/resultTable.js';
-import { toPng } from '../../integrations/image.js';
-import type { Figure } from '../../output/plots/figure.js';
-import { resultsFigure } from '../../output/plots/results.js';
-import { toSvg } from '../../output/plots/svg.js';
-import type { ThemeName } from '../../output/plots/theme.js';
-import { withPngMark } from '../files/fileFormats.js';
-import { expectWritable, writeMarkup, writeOutput } from '../files/files.js';
-import { UsageError } from '../terminal/usage.js';
-import { figurePage } from './figurePage.js';
+import type { ResultTable } from '../../engines/reproduce/result/resultTable.ts';
+import { toPng } from '../../integrations/image.ts';
+import type { Figure } from '../../output/plots/figure.ts';
+import { resultsFigure } from '../../output/plots/results.ts';
+import { toSvg } from '../../output/plots/svg.ts';
+import type { ThemeName } from '../../output/plots/theme.ts';
+import { withPngMark } from '../files/fileFormats.ts';
+import { expectWritable, writeMarkup, writeOutput } from '../files/files.ts';
+import { UsageError } from '../terminal/usage.ts';
+import { figurePage } from './figurePage.ts';
 
 const FORMATS = ['html', 'png', 'svg'] as const;
 export type PlotFormat = (typeof FORMATS)[number];

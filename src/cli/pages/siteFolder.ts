@@ -1,9 +1,9 @@
 /** Writes the folder of `report --site`. A list of checksums in the folder tells its files from those of the user. */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { FileError } from '../../common/fileError.js';
-import { checksum } from '../files/checksums.js';
-import { defaultOutputPath, expectReplaceable, expectWritable, writeOutput } from '../files/files.js';
+import { FileError } from '../../common/fileError.ts';
+import { checksum } from '../files/checksums.ts';
+import { defaultOutputPath, expectReplaceable, expectWritable, writeOutput } from '../files/files.ts';
 
 const lineOf = (name: string, content: string | Uint8Array): string => `${checksum(content)} ${name}`;
 
@@ -11,9 +11,11 @@ export class SiteFolder {
   private readonly listFile: string;
   /** One line for each version of each file that boundlab has written here. */
   private readonly lines: Set<string>;
+  private readonly folder: string;
 
   /** @throws FileError if the folder is neither empty nor an unchanged website of boundlab */
-  constructor(private readonly folder: string) {
+  constructor(folder: string) {
+    this.folder = folder;
     this.listFile = defaultOutputPath(folder, '.boundlab-site');
     expectWritable(defaultOutputPath(folder, 'index.html'));
     this.lines = new Set(existsSync(this.listFile) ? readFileSync(this.listFile, 'utf8').split(/\r?\n/) : []);

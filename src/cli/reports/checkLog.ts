@@ -1,12 +1,12 @@
 /** Shows what a single check knows while it runs, and after it was interrupted. */
 
-import { testedReading } from '../../api/handbook.js';
-import type { Progress as Step } from '../../common/control.js';
-import { formatRows, joinSections } from '../../common/layout.js';
-import { headlineLines } from '../../output/format/explain.js';
-import { readingLines } from '../../output/format/reading.js';
-import type { Progress } from '../terminal/progress.js';
-import { loadedTheorem, presentation, type Workspace } from '../theorems/loadTheoremFiles.js';
+import { testedReading } from '../../api/handbook.ts';
+import type { Progress as Step } from '../../common/control.ts';
+import { formatRows, joinSections } from '../../common/layout.ts';
+import { headlineLines } from '../../output/format/explain.ts';
+import { readingLines } from '../../output/format/reading.ts';
+import type { Progress } from '../terminal/progress.ts';
+import { loadedTheorem, presentation, type Workspace } from '../theorems/loadTheoremFiles.ts';
 
 /** A shorter check prints its reading only once, with the verdict. */
 const READING_DELAY_MS = 1500;
@@ -15,11 +15,13 @@ export class CheckLog {
   private readonly results: string[] = [];
   private currentStep = 'validation';
   private readingDue = performance.now() + READING_DELAY_MS;
+  private readonly id: string;
+  private readonly workspace: Workspace;
 
-  constructor(
-    private readonly id: string,
-    private readonly workspace: Workspace,
-  ) {}
+  constructor(id: string, workspace: Workspace) {
+    this.id = id;
+    this.workspace = workspace;
+  }
 
   add({ message, isResult, fraction = 0 }: Step, progress: Progress): void {
     if (isResult) this.results.push(message);

@@ -1,16 +1,16 @@
 /** Prints the results of `check` and `cluster merge`, and computes their exit status. */
 
-import { type CheckResult, hasPassed, verdictStatus, withPassed } from '../../api/verdictStatus.js';
-import { formatCount, joinSections, plural } from '../../common/layout.js';
-import type { Verdict } from '../../engines/testing/verdict/verdict.js';
-import { discardedLines } from '../../output/format/evidence.js';
-import { explainVerdict } from '../../output/format/explain.js';
-import { bold } from '../../output/format/table.js';
-import type { Report } from '../files/junit.js';
-import { errorText } from '../terminal/serializeError.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { EXIT } from '../terminal/usage.js';
-import { presentation, type Workspace } from '../theorems/loadTheoremFiles.js';
+import { type CheckResult, hasPassed, verdictStatus, withPassed } from '../../api/verdictStatus.ts';
+import { formatCount, joinSections, plural } from '../../common/layout.ts';
+import type { Verdict } from '../../engines/testing/verdict/verdict.ts';
+import { discardedLines } from '../../output/format/evidence.ts';
+import { explainVerdict } from '../../output/format/explain.ts';
+import { bold } from '../../output/format/table.ts';
+import type { Report } from '../files/junit.ts';
+import { errorText } from '../terminal/serializeError.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { EXIT } from '../terminal/usage.ts';
+import { presentation, type Workspace } from '../theorems/loadTheoremFiles.ts';
 import {
   COLORS,
   controlLines,
@@ -19,7 +19,7 @@ import {
   theoremTable,
   verdictsOf,
   warningLines,
-} from './checkSummary.js';
+} from './checkSummary.ts';
 
 /** More theorems than this are summarized. */
 const MAX_DETAILED = 3;

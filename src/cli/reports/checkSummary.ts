@@ -1,14 +1,14 @@
 /** Summarizes the check of many theorems on one screen, or in one row for each theorem. */
 
-import { worstOverBound } from '../../api/tightness.js';
-import { hasPassed, verdictStatus } from '../../api/verdictStatus.js';
-import { maxOf } from '../../common/arrays.js';
-import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../../common/layout.js';
-import type { Verdict } from '../../engines/testing/verdict/verdict.js';
-import { assertedClaims, countKilled, maxRatio, warnings } from '../../output/format/evidence.js';
-import { headline } from '../../output/format/explain.js';
-import { columns, green, red, type TableCell, yellow } from '../../output/format/table.js';
-import type { Report } from '../files/junit.js';
+import { worstOverBound } from '../../api/tightness.ts';
+import { hasPassed, verdictStatus } from '../../api/verdictStatus.ts';
+import { maxOf } from '../../common/arrays.ts';
+import { formatCount, formatRatio, formatRows, type LabeledRow, plural } from '../../common/layout.ts';
+import type { Verdict } from '../../engines/testing/verdict/verdict.ts';
+import { assertedClaims, countKilled, maxRatio, warnings } from '../../output/format/evidence.ts';
+import { headline } from '../../output/format/explain.ts';
+import { columns, green, red, type TableCell, yellow } from '../../output/format/table.ts';
+import type { Report } from '../files/junit.ts';
 
 export const COLORS = { 'as expected': green, inconclusive: yellow, wrong: red } as const;
 

@@ -1,7 +1,7 @@
 /** Prints the results of checking a user's scenarios. */
 
-import type { ScenarioResult } from '../../api/checkScenario.js';
-import { green, red, wrapped } from '../../output/format/table.js';
+import type { ScenarioResult } from '../../api/checkScenario.ts';
+import { green, red, wrapped } from '../../output/format/table.ts';
 
 export function scenarioReport(results: readonly ScenarioResult[], json = false): string {
   return results.map((result) => (json ? `${JSON.stringify(result)}\n` : `${formatResult(result)}\n\n`)).join('');

@@ -1,6 +1,6 @@
 /** The encodings of the values that JSON lacks. docs/how-to/python.md describes them. */
 
-import { entriesOf } from '../../api/problems.js';
+import { entriesOf } from '../../api/problems.ts';
 
 /** JSON has no NaN and no infinities, and long vectors are faster to transfer as bytes. */
 export function encode(_key: string, value: unknown): unknown {

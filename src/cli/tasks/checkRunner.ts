@@ -1,14 +1,14 @@
 /** Checks theorems, and resumes from the verdicts of an earlier run. */
 
-import type { CheckOptions } from '../../api/check.js';
-import type { Verdict } from '../../engines/testing/verdict/verdict.js';
-import type { Library } from '../../model/simulation/setup/registry.js';
-import type { Report } from '../files/junit.js';
-import type { ResultFolder } from '../files/results.js';
-import { CheckLog } from '../reports/checkLog.js';
-import { stderr } from '../terminal/streams.js';
-import type { Workspace } from '../theorems/loadTheoremFiles.js';
-import { type Interruption, runTasks } from './taskRunner.js';
+import type { CheckOptions } from '../../api/check.ts';
+import type { Verdict } from '../../engines/testing/verdict/verdict.ts';
+import type { Library } from '../../model/simulation/setup/registry.ts';
+import type { Report } from '../files/junit.ts';
+import type { ResultFolder } from '../files/results.ts';
+import { CheckLog } from '../reports/checkLog.ts';
+import { stderr } from '../terminal/streams.ts';
+import type { Workspace } from '../theorems/loadTheoremFiles.ts';
+import { type Interruption, runTasks } from './taskRunner.ts';
 
 /** The options of the check itself, and the number of threads, which does not affect the verdicts. */
 export interface CheckRunOptions extends Pick<CheckOptions, 'level' | 'quick' | 'runs' | 'alpha' | 'maxConstant'> {

@@ -1,20 +1,20 @@
 /** Runs `prove` for many claims on worker threads, and prints a table of the results. */
 
-import type { ProveResult } from '../../api/prove.js';
-import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.js';
-import { formatError } from '../../common/errors.js';
-import { COLUMNS } from '../../common/layout.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { derivationHint } from '../../output/format/proof.js';
-import { readingLines } from '../../output/format/reading.js';
-import { bold, columns, wrapped } from '../../output/format/table.js';
-import type { InlineOptions } from '../arguments/inlineTheorem.js';
-import { fingerprintOf, ResultFolder, unfinished } from '../files/results.js';
-import { errorText } from '../terminal/serializeError.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { EXIT } from '../terminal/usage.js';
-import { loadWorkspace, select, type Workspace } from '../theorems/loadTheoremFiles.js';
-import { printIncomplete, runTasks } from './taskRunner.js';
+import type { ProveResult } from '../../api/prove.ts';
+import { listTasks, type Shard, selectShard, type Task, type WorkPlan } from '../../api/tasks.ts';
+import { formatError } from '../../common/errors.ts';
+import { COLUMNS } from '../../common/layout.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { derivationHint } from '../../output/format/proof.ts';
+import { readingLines } from '../../output/format/reading.ts';
+import { bold, columns, wrapped } from '../../output/format/table.ts';
+import type { InlineOptions } from '../arguments/inlineTheorem.ts';
+import { fingerprintOf, ResultFolder, unfinished } from '../files/results.ts';
+import { errorText } from '../terminal/serializeError.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { EXIT } from '../terminal/usage.ts';
+import { loadWorkspace, select, type Workspace } from '../theorems/loadTheoremFiles.ts';
+import { printIncomplete, runTasks } from './taskRunner.ts';
 
 export interface ProvePlanOptions {
   /** The claim to prove in each theorem. Default: all claims that are expected to hold. */

@@ -6,8 +6,8 @@
  */
 
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import type { SearchHelper, SearchPlan, TaskResult } from '../../engines/testing/stages/searchTasks.js';
-import type { UserInputs } from '../theorems/loadTheoremFiles.js';
+import type { SearchHelper, SearchPlan, TaskResult } from '../../engines/testing/stages/searchTasks.ts';
+import type { UserInputs } from '../theorems/loadTheoremFiles.ts';
 
 /** The states of a task. A thread takes a task by changing its state atomically. */
 export const FREE = 0;

@@ -1,9 +1,9 @@
 /** The entry point of a thread that shares the search of one theorem. `searchHelper.ts` starts it. */
 
 import { workerData } from 'node:worker_threads';
-import { searchTaskRunner } from '../../api/check.js';
-import { buildWorkspace, loadedTheorem } from '../theorems/loadTheoremFiles.js';
-import { FINISHED, FREE, TAKEN, type ThreadData, type ThreadResult } from './searchHelper.js';
+import { searchTaskRunner } from '../../api/check.ts';
+import { buildWorkspace, loadedTheorem } from '../theorems/loadTheoremFiles.ts';
+import { FINISHED, FREE, TAKEN, type ThreadData, type ThreadResult } from './searchHelper.ts';
 
 const { id, inputs, plan, states, port } = workerData as ThreadData;
 const run = searchTaskRunner(loadedTheorem(await buildWorkspace(inputs), id), plan);

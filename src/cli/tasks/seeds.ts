@@ -1,18 +1,18 @@
 /** Runs `check --seeds` on worker threads, and prints its summary. */
 
-import { type SeedProblem, type SeedRange, type SeedSummary, seedProblems, summarizeSeeds } from '../../api/seeds.js';
-import type { Task } from '../../api/tasks.js';
-import { append } from '../../common/arrays.js';
-import { formatError } from '../../common/errors.js';
-import type { Verdict } from '../../engines/testing/verdict/verdict.js';
-import { bold, columns } from '../../output/format/table.js';
-import { type ResultFolder, unfinished } from '../files/results.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { EXIT } from '../terminal/usage.js';
-import { commandArguments, type Workspace } from '../theorems/loadTheoremFiles.js';
-import type { CheckRunOptions } from './checkRunner.js';
-import { printIncomplete, runTasks } from './taskRunner.js';
-import type { TaskOutcome } from './worker.js';
+import { type SeedProblem, type SeedRange, type SeedSummary, seedProblems, summarizeSeeds } from '../../api/seeds.ts';
+import type { Task } from '../../api/tasks.ts';
+import { append } from '../../common/arrays.ts';
+import { formatError } from '../../common/errors.ts';
+import type { Verdict } from '../../engines/testing/verdict/verdict.ts';
+import { bold, columns } from '../../output/format/table.ts';
+import { type ResultFolder, unfinished } from '../files/results.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { EXIT } from '../terminal/usage.ts';
+import { commandArguments, type Workspace } from '../theorems/loadTheoremFiles.ts';
+import type { CheckRunOptions } from './checkRunner.ts';
+import { printIncomplete, runTasks } from './taskRunner.ts';
+import type { TaskOutcome } from './worker.ts';
 
 /**
  * Checks theorems with many seeds and returns the exit status. After an interruption, it summarizes the finished

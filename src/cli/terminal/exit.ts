@@ -1,8 +1,8 @@
 /** Ends the process, and keeps a user's code from choosing the exit status. */
 
 import { syncBuiltinESMExports } from 'node:module';
-import { BoundlabError } from '../../common/errors.js';
-import { userCodeLocation } from './serializeError.js';
+import { BoundlabError } from '../../common/errors.ts';
+import { userCodeLocation } from './serializeError.ts';
 
 /** Ends the process. The command line must use this instead of `process.exit`, which is intercepted. */
 export const exit: (status?: number) => never = process.exit.bind(process);

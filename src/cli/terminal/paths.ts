@@ -2,7 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { isAbsolute, relative, sep } from 'node:path';
-import { isTheoremFile } from './usage.js';
+import { isTheoremFile } from './usage.ts';
 
 /** Writes a path with slashes, which every system accepts and no shell treats specially. */
 export const withSlashes = (path: string): string => path.replaceAll(sep, '/');

@@ -1,6 +1,6 @@
 /** Shows progress on stderr: as a bar on a terminal, and as separate lines elsewhere. */
 
-import { stderr } from './streams.js';
+import { stderr } from './streams.ts';
 
 export interface Progress {
   /** Counts a finished task. Without a message, it gets no line. */

@@ -2,8 +2,8 @@
 
 import { relative } from 'node:path';
 import { fileURLToPath, URL } from 'node:url';
-import { BoundlabError, formatError, formatValue, UnsupportedError } from '../../common/errors.js';
-import { withSlashes } from './paths.js';
+import { BoundlabError, formatError, formatValue, UnsupportedError } from '../../common/errors.ts';
+import { withSlashes } from './paths.ts';
 
 /** An error as plain data. Only an internal error of boundlab has a `stack`. */
 export interface SerializedError {

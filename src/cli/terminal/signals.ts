@@ -2,8 +2,8 @@
 
 import { runInNewContext } from 'node:vm';
 import { isMainThread } from 'node:worker_threads';
-import { exit } from './exit.js';
-import { EXIT } from './usage.js';
+import { exit } from './exit.ts';
+import { EXIT } from './usage.ts';
 
 export type StopSignal = 'SIGINT' | 'SIGTERM';
 

@@ -1,6 +1,6 @@
 /** Reports on standard error how long a large SDP will take, and then how far the solver is. */
-import type { Progress } from '../../common/control.js';
-import { stderr } from './streams.js';
+import type { Progress } from '../../common/control.ts';
+import { stderr } from './streams.ts';
 
 /** The usual range of the number of solver iterations. */
 const TYPICAL_ITERATIONS = [20, 200] as const;

@@ -1,6 +1,6 @@
 /** Defines the exit statuses and the errors of the command line. */
 
-import { BoundlabError } from '../../common/errors.js';
+import { BoundlabError } from '../../common/errors.ts';
 
 /** An invalid argument or option. */
 export class UsageError extends BoundlabError {}

@@ -6,14 +6,14 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { BuildFailure, Plugin } from 'esbuild';
-import { readText } from '../../api/node/text.js';
-import type { ErrorFacts } from '../../common/errors.js';
-import { FileError, systemReason } from '../../common/fileError.js';
-import { shellPath, shellWord } from '../../common/shell.js';
-import { checksum } from '../files/checksums.js';
-import { DIST, entryPoints, MANIFEST, PURE_ENTRIES } from './entryPoints.js';
-import { moduleError } from './moduleError.js';
-import { usesOnlyPureGlobals } from './selfContained.js';
+import { readText } from '../../api/node/text.ts';
+import type { ErrorFacts } from '../../common/errors.ts';
+import { FileError, systemReason } from '../../common/fileError.ts';
+import { shellPath, shellWord } from '../../common/shell.ts';
+import { checksum } from '../files/checksums.ts';
+import { DIST, entryPoints, MANIFEST, PURE_ENTRIES } from './entryPoints.ts';
+import { moduleError } from './moduleError.ts';
+import { usesOnlyPureGlobals } from './selfContained.ts';
 
 /** A bundled file. It is plain data, so that worker threads can load the same module. */
 export interface UserFile {

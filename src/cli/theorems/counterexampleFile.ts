@@ -2,25 +2,25 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { testedReading } from '../../api/handbook.js';
-import { isLevel, LEVEL_NAMES } from '../../api/levels.js';
-import { readText } from '../../api/node/text.js';
-import { type ReplayInputs, savedFields } from '../../api/replay.js';
-import { taskFileName } from '../../api/tasks.js';
-import type { InlineJson } from '../../api/theoremJson.js';
-import { BoundlabError } from '../../common/errors.js';
-import { FileError, systemReason } from '../../common/fileError.js';
-import { type Check, flag, listOf, number, record, recordOf, text } from '../../common/validateFields.js';
-import type { Counterexample, Verdict } from '../../engines/testing/verdict/verdict.js';
-import { replayCommand } from '../../output/format/explain.js';
-import { type Checksummed, checksum, withChecksumField } from '../files/checksums.js';
-import { FILE_FORMATS } from '../files/fileFormats.js';
-import { defaultOutputPath, writeOutput } from '../files/files.js';
-import type { Report } from '../files/junit.js';
-import { withSlashes } from '../terminal/paths.js';
-import { stderr } from '../terminal/streams.js';
-import { isTheoremFile, UsageError } from '../terminal/usage.js';
-import { fileOf, loadedTheorem, type Workspace } from './loadTheoremFiles.js';
+import { testedReading } from '../../api/handbook.ts';
+import { isLevel, LEVEL_NAMES } from '../../api/levels.ts';
+import { readText } from '../../api/node/text.ts';
+import { type ReplayInputs, savedFields } from '../../api/replay.ts';
+import { taskFileName } from '../../api/tasks.ts';
+import type { InlineJson } from '../../api/theoremJson.ts';
+import { BoundlabError } from '../../common/errors.ts';
+import { FileError, systemReason } from '../../common/fileError.ts';
+import { type Check, flag, listOf, number, record, recordOf, text } from '../../common/validateFields.ts';
+import type { Counterexample, Verdict } from '../../engines/testing/verdict/verdict.ts';
+import { replayCommand } from '../../output/format/explain.ts';
+import { type Checksummed, checksum, withChecksumField } from '../files/checksums.ts';
+import { FILE_FORMATS } from '../files/fileFormats.ts';
+import { defaultOutputPath, writeOutput } from '../files/files.ts';
+import type { Report } from '../files/junit.ts';
+import { withSlashes } from '../terminal/paths.ts';
+import { stderr } from '../terminal/streams.ts';
+import { isTheoremFile, UsageError } from '../terminal/usage.ts';
+import { fileOf, loadedTheorem, type Workspace } from './loadTheoremFiles.ts';
 
 const SCHEMA = 'boundlab/counterexample@1';
 

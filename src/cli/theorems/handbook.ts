@@ -3,9 +3,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { Finder } from '../../api/catalog/finder.js';
-import type { HandbookIndex } from '../../api/list.js';
-import { FileError, systemReason } from '../../common/fileError.js';
+import { Finder } from '../../api/catalog/finder.ts';
+import type { HandbookIndex } from '../../api/list.ts';
+import { FileError, systemReason } from '../../common/fileError.ts';
 
 export const INDEX_PATH = fileURLToPath(new URL('../handbook.json', import.meta.url));
 export const INDEX_WRITER = fileURLToPath(new URL('../cli/writeIndex.js', import.meta.url));

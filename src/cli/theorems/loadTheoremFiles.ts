@@ -1,20 +1,20 @@
 /** Combines the user's files with the handbook, and selects theorems by command-line arguments. */
 
-import { matchingIds } from '../../api/catalog/patterns.js';
-import { library as handbook } from '../../api/handbook.js';
-import { type InlineJson, theoremFromInline } from '../../api/theoremJson.js';
-import type { BoundlabError } from '../../common/errors.js';
-import { FileError } from '../../common/fileError.js';
-import { extensionOf } from '../../common/lazy.js';
-import { shellPath } from '../../common/shell.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import type { Library, LoadedTheorem } from '../../model/simulation/setup/registry.js';
-import type { ExplanationOptions } from '../../output/format/explain.js';
-import { exportNameOf, qualifiedId, sharedNames } from '../files/sharedNames.js';
-import { UsageError } from '../terminal/usage.js';
-import { stemOf, tryBundle, type UserFile } from './bundle.js';
-import { parseFileArgument, unknownTheoremError } from './names.js';
-import { handbookId, load, type UserExports } from './userFile.js';
+import { matchingIds } from '../../api/catalog/patterns.ts';
+import { library as handbook } from '../../api/handbook.ts';
+import { type InlineJson, theoremFromInline } from '../../api/theoremJson.ts';
+import type { BoundlabError } from '../../common/errors.ts';
+import { FileError } from '../../common/fileError.ts';
+import { extensionOf } from '../../common/lazy.ts';
+import { shellPath } from '../../common/shell.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import type { Library, LoadedTheorem } from '../../model/simulation/setup/registry.ts';
+import type { ExplanationOptions } from '../../output/format/explain.ts';
+import { exportNameOf, qualifiedId, sharedNames } from '../files/sharedNames.ts';
+import { UsageError } from '../terminal/usage.ts';
+import { stemOf, tryBundle, type UserFile } from './bundle.ts';
+import { parseFileArgument, unknownTheoremError } from './names.ts';
+import { handbookId, load, type UserExports } from './userFile.ts';
 
 /** A theorem from the command line. It is plain data, so that worker threads can read it too. */
 export interface InlineTheorem {

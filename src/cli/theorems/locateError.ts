@@ -1,8 +1,8 @@
 /** Finds the line of a user's theorem file that an error is about. */
-import { readText } from '../../api/node/text.js';
-import { BoundlabError, DefinitionError, InstanceError } from '../../common/errors.js';
-import { FileError } from '../../common/fileError.js';
-import { UsageError } from '../terminal/usage.js';
+import { readText } from '../../api/node/text.ts';
+import { BoundlabError, DefinitionError, InstanceError } from '../../common/errors.ts';
+import { FileError } from '../../common/fileError.ts';
+import { UsageError } from '../terminal/usage.ts';
 
 /** A string literal or an identifier of a source file. */
 interface Token {

@@ -1,5 +1,5 @@
 /** Describes a user's module that does not parse. */
-import { DefinitionError } from '../../common/errors.js';
+import { DefinitionError } from '../../common/errors.ts';
 
 /** A message of the parser or the bundler. */
 interface ParseMessage {

@@ -1,11 +1,11 @@
 /** Interprets the command-line arguments that name theorems. */
 
 import { existsSync } from 'node:fs';
-import { isName } from '../../api/catalog/patterns.js';
-import { shellWord } from '../../common/shell.js';
-import { didYouMean } from '../../common/suggestions.js';
-import { isTheoremFile, UsageError } from '../terminal/usage.js';
-import { findInHandbook } from './handbook.js';
+import { isName } from '../../api/catalog/patterns.ts';
+import { shellWord } from '../../common/shell.ts';
+import { didYouMean } from '../../common/suggestions.ts';
+import { isTheoremFile, UsageError } from '../terminal/usage.ts';
+import { findInHandbook } from './handbook.ts';
 
 /**
  * Splits 'my.ts#name' into a path and the name of one theorem in it. Returns undefined if the argument is not a file.

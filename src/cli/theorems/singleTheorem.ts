@@ -1,13 +1,13 @@
 /** Helpers for the commands that work on one theorem: `worst-case`, `ask` and `prove`. */
 
-import type { Control } from '../../common/control.js';
-import { InstanceError, UnsupportedError } from '../../common/errors.js';
-import type { LoadedTheorem } from '../../model/simulation/setup/registry.js';
-import type { ExplanationOptions } from '../../output/format/explain.js';
-import { bold } from '../../output/format/table.js';
-import { stderr, stdout } from '../terminal/streams.js';
-import { isCodeFile } from '../terminal/usage.js';
-import { fileOf, loadedTheorem, presentation, selectOne, type Workspace } from './loadTheoremFiles.js';
+import type { Control } from '../../common/control.ts';
+import { InstanceError, UnsupportedError } from '../../common/errors.ts';
+import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
+import type { ExplanationOptions } from '../../output/format/explain.ts';
+import { bold } from '../../output/format/table.ts';
+import { stderr, stdout } from '../terminal/streams.ts';
+import { isCodeFile } from '../terminal/usage.ts';
+import { fileOf, loadedTheorem, presentation, selectOne, type Workspace } from './loadTheoremFiles.ts';
 
 export interface SelectedTheorem extends LoadedTheorem {
   /** The TypeScript or JavaScript file that defines the theorem, if the user gave one. */

@@ -3,21 +3,21 @@
  */
 
 import { fileURLToPath, URL } from 'node:url';
-import { readDefinitions } from '../../api/handbook.js';
-import { theoremFromJson } from '../../api/theoremJson.js';
-import { kebabCase } from '../../common/definitions.js';
-import { BoundlabError } from '../../common/errors.js';
-import { FileError } from '../../common/fileError.js';
-import { didYouMean } from '../../common/suggestions.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import type { Assumption } from '../../model/problems/assumption.js';
-import type { Scenario } from '../../model/problems/scenario.js';
-import type { TheoremJson } from '../../model/reader/json.js';
-import { pathBelow } from '../terminal/paths.js';
-import { userCodeLocation } from '../terminal/serializeError.js';
-import { stemOf, type UserFile } from './bundle.js';
-import { DIST, entryPoints } from './entryPoints.js';
-import { locate } from './locateError.js';
+import { readDefinitions } from '../../api/handbook.ts';
+import { theoremFromJson } from '../../api/theoremJson.ts';
+import { kebabCase } from '../../common/definitions.ts';
+import { BoundlabError } from '../../common/errors.ts';
+import { FileError } from '../../common/fileError.ts';
+import { didYouMean } from '../../common/suggestions.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import type { Assumption } from '../../model/problems/assumption.ts';
+import type { Scenario } from '../../model/problems/scenario.ts';
+import type { TheoremJson } from '../../model/reader/json.ts';
+import { pathBelow } from '../terminal/paths.ts';
+import { userCodeLocation } from '../terminal/serializeError.ts';
+import { stemOf, type UserFile } from './bundle.ts';
+import { DIST, entryPoints } from './entryPoints.ts';
+import { locate } from './locateError.ts';
 
 /** The definitions that a file exports, by name. */
 export interface UserExports {
@@ -104,7 +104,7 @@ function classifyExports(path: string, exports: Readonly<Record<string, unknown>
 /** Returns a hint with the entry point that exports a name, or with a similar name. */
 async function importHint(name: string | undefined): Promise<string> {
   if (name === undefined) return '';
-  const { PURE_MODULES } = await import('./pureModules.js');
+  const { PURE_MODULES } = await import('./pureModules.ts');
   const modules = [...PURE_MODULES, ['boundlab/external', { program: true }] as const];
   const home = modules.find(([, exports]) => name in exports);
   if (home) return `Write import { ${name} } from '${home[0]}'.`;

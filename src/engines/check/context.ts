@@ -1,13 +1,13 @@
 /** The options of a check, and the state that its stages share. */
 
-import { STAGES, type Stage } from '../../model/definitions/theorem.js';
-import { type EffortOptions, effortOf } from '../../model/simulation/effort.js';
-import { TestRunner } from '../../model/simulation/run/testRunner.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import type { SearchHelper } from '../testing/stages/searchTasks.js';
-import { Budget } from '../testing/verdict/budget.js';
-import type { StageOutcome } from '../testing/verdict/verdict.js';
-import { type DeterministicOptions, DeterministicStages } from './deterministicStages.js';
+import { STAGES, type Stage } from '../../model/definitions/theorem.ts';
+import { type EffortOptions, effortOf } from '../../model/simulation/effort.ts';
+import { TestRunner } from '../../model/simulation/run/testRunner.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import type { SearchHelper } from '../testing/stages/searchTasks.ts';
+import { Budget } from '../testing/verdict/budget.ts';
+import type { StageOutcome } from '../testing/verdict/verdict.ts';
+import { type DeterministicOptions, DeterministicStages } from './deterministicStages.ts';
 
 export interface CheckOptions extends EffortOptions, DeterministicOptions {
   readonly seed?: number;
@@ -40,11 +40,12 @@ export class CheckContext {
   >;
   readonly reasons: Partial<Record<Stage, string>> = {};
   private readonly startTime: number;
+  readonly underTest: TheoremUnderTest;
+  readonly options: CheckOptions;
 
-  constructor(
-    readonly underTest: TheoremUnderTest,
-    readonly options: CheckOptions,
-  ) {
+  constructor(underTest: TheoremUnderTest, options: CheckOptions) {
+    this.underTest = underTest;
+    this.options = options;
     const { seed = 1, level = 'default', runs, displayName = underTest.id } = options;
     const effort = effortOf(options);
     this.startTime = options.now?.() ?? 0;

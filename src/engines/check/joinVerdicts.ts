@@ -1,14 +1,14 @@
 /** Joins the verdicts on the parts of a theorem, which were checked separately. */
 
-import { maxOf } from '../../common/arrays.js';
-import { STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.js';
-import { counterexampleFields, counterexamplesOf, withReplayCommand } from '../testing/confirm/counterexample.js';
-import { worstOrder } from '../testing/stages/asymptoticClaims.js';
-import { largestSizes } from '../testing/stages/searchStage.js';
-import { joinSettingReports, overall, worstStage } from '../testing/verdict/summary.js';
-import type { SearchRecord, StageOutcome, Statistics, Verdict } from '../testing/verdict/verdict.js';
-import { mutationOutcome } from './mutationStage.js';
-import { summarizeProofs } from './proofStage.js';
+import { maxOf } from '../../common/arrays.ts';
+import { STAGES, type Stage, type Theorem } from '../../model/definitions/theorem.ts';
+import { counterexampleFields, counterexamplesOf, withReplayCommand } from '../testing/confirm/counterexample.ts';
+import { worstOrder } from '../testing/stages/asymptoticClaims.ts';
+import { largestSizes } from '../testing/stages/searchStage.ts';
+import { joinSettingReports, overall, worstStage } from '../testing/verdict/summary.ts';
+import type { SearchRecord, StageOutcome, Statistics, Verdict } from '../testing/verdict/verdict.ts';
+import { mutationOutcome } from './mutationStage.ts';
+import { summarizeProofs } from './proofStage.ts';
 
 /** Gives the claims in the verdict on a part the indices that they have in the whole theorem. */
 export function renumbered(verdict: Verdict, indices: readonly number[]): Verdict {

@@ -1,15 +1,15 @@
 /** Tests one claim on fast-check's draws until enough of them are decided. The survey and its tests count these. */
 
-import { WORK_PER_SECOND, withBudget } from '../../common/work.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import { withOnlyClaim } from '../../model/simulation/cases/applyMutant.js';
-import { ClaimTestCases } from '../../model/simulation/cases/claimTestCases.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { draws } from '../../numerics/draws.js';
-import { hash } from '../../numerics/random.js';
-import type { ClaimResult } from '../testing/verdict/claimResult.js';
-import { drawnEntry, testDraw } from './testDraw.js';
+import { WORK_PER_SECOND, withBudget } from '../../common/work.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import { withOnlyClaim } from '../../model/simulation/cases/applyMutant.ts';
+import { ClaimTestCases } from '../../model/simulation/cases/claimTestCases.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { draws } from '../../numerics/draws.ts';
+import { hash } from '../../numerics/random.ts';
+import type { ClaimResult } from '../testing/verdict/claimResult.ts';
+import { drawnEntry, testDraw } from './testDraw.ts';
 
 export interface RandomProblems {
   /** The number of different problems on which the claim was compared, and held. */

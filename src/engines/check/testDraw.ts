@@ -1,12 +1,12 @@
 /** Tests a theorem on one test case, as a draw of a fast-check property does. */
 
-import { mapWithinBudget, WORK_PER_SECOND, withBudget } from '../../common/work.js';
-import { effortOf } from '../../model/simulation/effort.js';
-import { type LabeledTestCase, TestRunner } from '../../model/simulation/run/testRunner.js';
-import { scenarioLabel, type TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { testClaim } from '../testing/testClaim.js';
-import type { ClaimResult } from '../testing/verdict/claimResult.js';
+import { mapWithinBudget, WORK_PER_SECOND, withBudget } from '../../common/work.ts';
+import { effortOf } from '../../model/simulation/effort.ts';
+import { type LabeledTestCase, TestRunner } from '../../model/simulation/run/testRunner.ts';
+import { scenarioLabel, type TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { testClaim } from '../testing/testClaim.ts';
+import type { ClaimResult } from '../testing/verdict/claimResult.ts';
 
 /** The budget of one draw. It equals that of all random tests of a quick check. */
 export const DRAW_WORK = 5 * WORK_PER_SECOND;

@@ -3,16 +3,16 @@
  * the best value of the parameter c.
  */
 
-import { maxOf } from '../../common/arrays.js';
-import { UnsupportedError } from '../../common/errors.js';
-import { steps } from '../../common/layout.js';
-import { formulaText } from '../../language/print/formula.js';
-import type { WorstCaseClaim } from '../../model/definitions/claim.js';
-import type { Level } from '../../model/simulation/effort.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { type ExtremePoint, extremePoints } from '../pep/extremes.js';
-import { mutantStatus } from '../testing/audit/mutationTesting.js';
-import type { ClaimVerdict, MutantResult, Outcome } from '../testing/verdict/verdict.js';
+import { maxOf } from '../../common/arrays.ts';
+import { UnsupportedError } from '../../common/errors.ts';
+import { steps } from '../../common/layout.ts';
+import { formulaText } from '../../language/print/formula.ts';
+import type { WorstCaseClaim } from '../../model/definitions/claim.ts';
+import type { Level } from '../../model/simulation/effort.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { type ExtremePoint, extremePoints } from '../pep/extremes.ts';
+import { mutantStatus } from '../testing/audit/mutationTesting.ts';
+import type { ClaimVerdict, MutantResult, Outcome } from '../testing/verdict/verdict.ts';
 
 export interface WorstCaseClaimResults {
   readonly claims: readonly ClaimVerdict[];

@@ -1,7 +1,7 @@
 /** Rows with labels, the limits on their size, and their validation. */
 
-import { formatValue, InstanceError } from '../../common/errors.js';
-import type { DataMatrix } from './matrix.js';
+import { formatValue, InstanceError } from '../../common/errors.ts';
+import type { DataMatrix } from './matrix.ts';
 
 export interface Dataset {
   readonly name: string;

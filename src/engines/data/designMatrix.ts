@@ -1,7 +1,7 @@
 /** Copies the features into the matrix of a model, with a column of ones if requested and a sign for each row. */
 
-import { type DataMatrix, forEachEntry, rowStart } from './matrix.js';
-import { ModelMatrix } from './modelMatrix.js';
+import { type DataMatrix, forEachEntry, rowStart } from './matrix.ts';
+import { ModelMatrix } from './modelMatrix.ts';
 
 export function designMatrix(features: DataMatrix, hasIntercept: boolean, signs: Float64Array): ModelMatrix {
   const { rows, columns, sparse } = features;

@@ -1,16 +1,16 @@
 /** Inverts the bound of a theorem: finds the parameters that guarantee a target in the fewest iterations. */
 
-import type { Claim } from '../../model/definitions/claim.js';
-import type { ProblemSetup } from '../../model/problems/problemSetup.js';
-import { preciseField } from '../../model/simulation/arithmetics.js';
-import { brokenConditions } from '../../model/simulation/cases/admissibility.js';
-import { fewestIterations, minimizeBound } from '../../model/simulation/cases/tuneBound.js';
-import { comparer } from '../../model/simulation/compare/compare.js';
-import { hypothesesOf } from '../../model/simulation/setup/hypotheses.js';
-import { constantsOf, scopeOf } from '../../model/simulation/setup/symbolValues.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import type { Field } from '../../numerics/spaces/space.js';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { ProblemSetup } from '../../model/problems/problemSetup.ts';
+import { preciseField } from '../../model/simulation/arithmetics.ts';
+import { brokenConditions } from '../../model/simulation/cases/admissibility.ts';
+import { fewestIterations, minimizeBound } from '../../model/simulation/cases/tuneBound.ts';
+import { comparer } from '../../model/simulation/compare/compare.ts';
+import { hypothesesOf } from '../../model/simulation/setup/hypotheses.ts';
+import { constantsOf, scopeOf } from '../../model/simulation/setup/symbolValues.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import type { Field } from '../../numerics/spaces/space.ts';
 
 type Parameters = Readonly<Record<string, number>>;
 

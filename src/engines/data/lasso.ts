@@ -1,10 +1,10 @@
 /** Rewrites a linear model with an l1 penalty in coordinates in which all columns have the same length. */
 
-import { l1Norm } from '../../model/problems/functions/l1Norm.js';
-import type { Problem, Proximal } from '../../model/problems/problem.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import type { Scalar } from '../../numerics/spaces/space.js';
-import type { LinearModel } from './model.js';
+import { l1Norm } from '../../model/problems/functions/l1Norm.ts';
+import type { Problem, Proximal } from '../../model/problems/problem.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../numerics/spaces/space.ts';
+import type { LinearModel } from './model.ts';
 
 const floats = (x: readonly Scalar[]): Float64Array => x as unknown as Float64Array;
 const scalars = (x: Float64Array): Scalar[] => x as unknown as Scalar[];

@@ -3,22 +3,22 @@
  * which one of its theorems promises a target accuracy. Each method is then run with the parameters of that guarantee.
  */
 
-import { soleSymbol } from '../../language/ir/formula.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import type { Measure } from '../../model/definitions/measure.js';
-import type { Measurements, Theorem } from '../../model/definitions/theorem.js';
-import { distanceSquared } from '../../model/library/measures/distances.js';
-import { averageGap, averageIterateGap, gap } from '../../model/library/measures/gaps.js';
-import { prepare } from '../../model/simulation/run/prepareRuns.js';
-import type { Library } from '../../model/simulation/setup/registry.js';
-import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { claimText } from '../../model/simulation/text/describe.js';
-import { seededStreams } from '../../numerics/random.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import type { CertifiedModel } from './constants.js';
-import { LIMITS } from './dataset.js';
-import { bestGuarantee, type Guarantee } from './guarantees.js';
-import { type DataScenarios, instanceFor, unmetAssumptions } from './scenarios.js';
+import { soleSymbol } from '../../language/ir/formula.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { Measure } from '../../model/definitions/measure.ts';
+import type { Measurements, Theorem } from '../../model/definitions/theorem.ts';
+import { distanceSquared } from '../../model/library/measures/distances.ts';
+import { averageGap, averageIterateGap, gap } from '../../model/library/measures/gaps.ts';
+import { prepare } from '../../model/simulation/run/prepareRuns.ts';
+import type { Library } from '../../model/simulation/setup/registry.ts';
+import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { claimText } from '../../model/simulation/text/describe.ts';
+import { seededStreams } from '../../numerics/random.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import type { CertifiedModel } from './constants.ts';
+import { LIMITS } from './dataset.ts';
+import { bestGuarantee, type Guarantee } from './guarantees.ts';
+import { type DataScenarios, instanceFor, unmetAssumptions } from './scenarios.ts';
 
 /** The optimality gap f(x) - f*, or the squared norm of the gradient if no minimizer is certified. */
 export type Quantity = 'gap' | 'gradSquared';

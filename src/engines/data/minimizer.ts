@@ -4,11 +4,11 @@
  * The error bounds assume that the losses are accurate to a few units in the last place (see numerics/rows/losses.as).
  */
 
-import { certifySmallest, gamma, MAX_GRAM_ORDER, roundUp } from './eigenvalues.js';
-import type { LinearModel } from './model.js';
-import { type Gram, norm } from './modelMatrix.js';
-import { approximateMinimizer } from './newton.js';
-import { evaluateAt, residuals } from './objective.js';
+import { certifySmallest, gamma, MAX_GRAM_ORDER, roundUp } from './eigenvalues.ts';
+import type { LinearModel } from './model.ts';
+import { type Gram, norm } from './modelMatrix.ts';
+import { approximateMinimizer } from './newton.ts';
+import { evaluateAt, residuals } from './objective.ts';
 
 export interface CertifiedMinimizer {
   readonly status: 'certified';

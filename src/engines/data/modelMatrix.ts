@@ -7,10 +7,10 @@
  * numbers after the other, and copies the result out.
  */
 
-import { plainKernels } from '../../numerics/kernels.js';
-import { rows as rowKernels } from '../../numerics/rows.wasm.js';
-import { createMemory, instantiate } from '../../numerics/webAssembly.js';
-import { type DataMatrix, rowStart } from './matrix.js';
+import { plainKernels } from '../../numerics/kernels.ts';
+import { rows as rowKernels } from '../../numerics/rows.wasm.ts';
+import { createMemory, instantiate } from '../../numerics/webAssembly.ts';
+import { type DataMatrix, rowStart } from './matrix.ts';
 
 /** The exports of numerics/rows/index.as. Lists and vectors are addresses. */
 interface RowKernels {
@@ -129,12 +129,13 @@ export class ModelMatrix {
   readonly isSparse: boolean;
   /** The number of stored entries in these rows. */
   readonly entries: number;
+  private readonly storage: ReturnType<typeof allocate>;
+  private readonly numbers: Int32Array;
 
   /** @param numbers - For each row, its position in the storage. */
-  private constructor(
-    private readonly storage: ReturnType<typeof allocate>,
-    private readonly numbers: Int32Array,
-  ) {
+  private constructor(storage: ReturnType<typeof allocate>, numbers: Int32Array) {
+    this.storage = storage;
+    this.numbers = numbers;
     const { matrix } = storage;
     this.rows = numbers.length;
     this.columns = matrix.columns;

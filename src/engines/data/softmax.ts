@@ -6,17 +6,17 @@
  * they are certified in the same way.
  */
 
-import { formatValue, InstanceError } from '../../common/errors.js';
-import { countWork } from '../../common/work.js';
-import type { Problem } from '../../model/problems/problem.js';
-import type { DataSet, Objective } from '../../model/problems/problemData.js';
-import { kernelWork } from '../../numerics/arena.js';
-import { plainKernels } from '../../numerics/kernels.js';
-import { type Dataset, expectWithinLimit, isUsable, notANumber } from './dataset.js';
-import { roundUp } from './eigenvalues.js';
-import { buildModel, type LinearModel, type ModelOptions } from './model.js';
-import { MAX_CLASSES } from './modelMatrix.js';
-import { MeanLoss } from './objective.js';
+import { formatValue, InstanceError } from '../../common/errors.ts';
+import { countWork } from '../../common/work.ts';
+import type { Problem } from '../../model/problems/problem.ts';
+import type { DataSet, Objective } from '../../model/problems/problemData.ts';
+import { kernelWork } from '../../numerics/arena.ts';
+import { plainKernels } from '../../numerics/kernels.ts';
+import { type Dataset, expectWithinLimit, isUsable, notANumber } from './dataset.ts';
+import { roundUp } from './eigenvalues.ts';
+import { buildModel, type LinearModel, type ModelOptions } from './model.ts';
+import { MAX_CLASSES } from './modelMatrix.ts';
+import { MeanLoss } from './objective.ts';
 
 export interface SoftmaxModel {
   /** It has the matrix, the weights and the ridge, and a loss with the limits of the cross-entropy. */

@@ -1,13 +1,13 @@
 /** Certifies the constants of a linear model whose rows are split among workers. */
 
-import type { Facts } from '../../model/problems/facts.js';
-import type { Objective, Problem } from '../../model/problems/problem.js';
-import { plainKernels } from '../../numerics/kernels.js';
-import { certifyCurvature } from './constants.js';
-import { roundUp } from './eigenvalues.js';
-import type { LinearModel } from './model.js';
-import { approximateMinimizer } from './newton.js';
-import { evaluateAt, modelObjective } from './objective.js';
+import type { Facts } from '../../model/problems/facts.ts';
+import type { Objective, Problem } from '../../model/problems/problem.ts';
+import { plainKernels } from '../../numerics/kernels.ts';
+import { certifyCurvature } from './constants.ts';
+import { roundUp } from './eigenvalues.ts';
+import type { LinearModel } from './model.ts';
+import { approximateMinimizer } from './newton.ts';
+import { evaluateAt, modelObjective } from './objective.ts';
 
 export interface Workers extends Pick<Problem, 'componentMinimum'> {
   readonly components: readonly Objective[];

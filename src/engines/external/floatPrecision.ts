@@ -1,7 +1,7 @@
 /** Detects the floating-point format in which an optimizer keeps or prints its weights. */
 
-import { maxOf } from '../../common/arrays.js';
-import { pow } from '../../numerics/pow.js';
+import { maxOf } from '../../common/arrays.ts';
+import { pow } from '../../numerics/pow.ts';
 
 /** A binary floating-point format that is shorter than float64. */
 interface NumberFormat {

@@ -3,11 +3,11 @@
  *
  * It is not exported from 'boundlab', which has no access to processes and also runs in a browser.
  */
-import { formatValue } from '../../common/errors.js';
-import { ExternalError } from './error.js';
-import { externalMethod } from './externalMethod.js';
-import { isExpression, type OptimizerSource } from './program.js';
-import { connectSync } from './syncProcess.js';
+import { formatValue } from '../../common/errors.ts';
+import { ExternalError } from './error.ts';
+import { externalMethod } from './externalMethod.ts';
+import { isExpression, type OptimizerSource } from './program.ts';
+import { connectSync } from './syncProcess.ts';
 
 /** The options of {@link program}. @experimental */
 export interface ProgramOptions {

@@ -1,10 +1,10 @@
 /** Gives synchronous access to an external optimizer, because the step of a method cannot await a promise. */
 
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
-import { ExternalError } from './error.js';
-import { builtFile, nameOf, type OptimizerSource, type PythonOptions, type RunSegment } from './program.js';
-import type { ThreadAnswer, ThreadData } from './thread.js';
-import type { RunWeights } from './weights.js';
+import { ExternalError } from './error.ts';
+import { builtFile, nameOf, type OptimizerSource, type PythonOptions, type RunSegment } from './program.ts';
+import type { ThreadAnswer, ThreadData } from './thread.ts';
+import type { RunWeights } from './weights.ts';
 
 /** The extra time for the worker thread, so that the program's own time limit normally expires first. */
 const GRACE_SECONDS = 30;

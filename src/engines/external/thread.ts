@@ -1,8 +1,8 @@
 /** The worker thread that communicates with an external optimizer while the thread in `syncProcess.ts` is blocked. */
 import { type MessagePort, workerData } from 'node:worker_threads';
-import { BoundlabError, type ErrorFacts } from '../../common/errors.js';
-import { nameOf, type OptimizerSource, type PythonOptions, type RunSegment, startProgram } from './program.js';
-import type { RunWeights } from './weights.js';
+import { BoundlabError, type ErrorFacts } from '../../common/errors.ts';
+import { nameOf, type OptimizerSource, type PythonOptions, type RunSegment, startProgram } from './program.ts';
+import type { RunWeights } from './weights.ts';
 
 export interface ThreadData {
   readonly source: OptimizerSource;

@@ -1,6 +1,6 @@
 /** The weights that an external optimizer returns, and their comparison. */
 
-import { maxOf } from '../../common/arrays.js';
+import { maxOf } from '../../common/arrays.ts';
 
 /** Initial weights and a sequence of gradients that does not depend on the weights. */
 export interface OpenRun {

@@ -3,20 +3,20 @@
  * a worst case (PEP) and on exact moments. Its results may propose a problem, and never decide a claim.
  */
 
-import { MissingOracleError } from '../../common/errors.js';
-import type { Method } from '../../model/definitions/method.js';
-import type { MethodContext } from '../../model/definitions/methodContext.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import type { Started } from '../../model/simulation/compile/method.js';
-import { methodParameters } from '../../model/simulation/run/methodParameters.js';
-import { ROW_STATES } from '../../model/simulation/run/rowStates.js';
-import { stream } from '../../numerics/random.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import type { Scalar, Vector } from '../../numerics/spaces/space.js';
-import { findNonlinearity } from './nonlinearity.js';
-import { type Operation, operationsOf, withShortMemory } from './operations.js';
-import { identify, LINEAR } from './table.js';
-import { type Point, refuse, Tracer } from './trace.js';
+import { MissingOracleError } from '../../common/errors.ts';
+import type { Method } from '../../model/definitions/method.ts';
+import type { MethodContext } from '../../model/definitions/methodContext.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import type { Started } from '../../model/simulation/compile/method.ts';
+import { methodParameters } from '../../model/simulation/run/methodParameters.ts';
+import { ROW_STATES } from '../../model/simulation/run/rowStates.ts';
+import { stream } from '../../numerics/random.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import type { Scalar, Vector } from '../../numerics/spaces/space.ts';
+import { findNonlinearity } from './nonlinearity.ts';
+import { type Operation, operationsOf, withShortMemory } from './operations.ts';
+import { identify, LINEAR } from './table.ts';
+import { type Point, refuse, Tracer } from './trace.ts';
 
 type Symbols = Readonly<Record<string, number>>;
 

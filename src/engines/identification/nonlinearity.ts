@@ -3,11 +3,11 @@
  * rarely small, parallel or spiky, as tolerances, restarts and guards need them.
  */
 
-import { formatNumber } from '../../common/layout.js';
-import { catchUnsupported } from '../../model/simulation/run/testRunner.js';
-import { pow } from '../../numerics/pow.js';
-import { identify, LINEAR, predictionError } from './table.js';
-import type { Trace, Tracer } from './trace.js';
+import { formatNumber } from '../../common/layout.ts';
+import { catchUnsupported } from '../../model/simulation/run/testRunner.ts';
+import { pow } from '../../numerics/pow.ts';
+import { identify, LINEAR, predictionError } from './table.ts';
+import type { Trace, Tracer } from './trace.ts';
 
 const DIMENSIONS = [1, 2, 40, 200];
 const SIZES = [1e-6, 1e-30, 1e3, 1e6, 1e30];

@@ -8,9 +8,9 @@
  * of the later points as L. This is the realization of a time-varying linear system.
  */
 
-import { countWork } from '../../common/work.js';
-import type { Table } from './table.js';
-import { type Point, refuse } from './trace.js';
+import { countWork } from '../../common/work.ts';
+import type { Table } from './table.ts';
+import { type Point, refuse } from './trace.ts';
 
 export interface Operation {
   /** The point is an iterate, or an oracle is called there. A solver may withhold an iterate. */

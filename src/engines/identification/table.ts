@@ -13,7 +13,7 @@
  * Nothing that needs an upper bound, such as a certificate or the word "exact", may be derived from it.
  */
 
-import { pointsOf, refuse, type Trace, type Tracer } from './trace.js';
+import { pointsOf, refuse, type Trace, type Tracer } from './trace.ts';
 
 /** The relative errors up to which code is linear in float64, and in float32. */
 export const LINEAR = { float64: 1e-10, float32: 1e-5 };

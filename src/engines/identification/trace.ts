@@ -1,9 +1,9 @@
 /** Runs an optimizer in code with made-up answers of its oracles, and records the points at which it asks. */
 
-import { UnsupportedError } from '../../common/errors.js';
-import { countWork } from '../../common/work.js';
-import type { BlackBox } from '../../model/definitions/methodContext.js';
-import type { Stream } from '../../numerics/random.js';
+import { UnsupportedError } from '../../common/errors.ts';
+import { countWork } from '../../common/work.ts';
+import type { BlackBox } from '../../model/definitions/methodContext.ts';
+import type { Stream } from '../../numerics/random.ts';
 
 export type Point = readonly number[];
 
@@ -38,11 +38,15 @@ export const pointsOf = ({ calls, iterates }: Trace): Point[] => [...calls.map((
 
 /** The runs of some code with fixed parameters and a fixed horizon. */
 export class Tracer {
-  constructor(
-    private readonly code: BlackBox,
-    readonly horizon: number,
-    readonly random: Stream,
-  ) {}
+  private readonly code: BlackBox;
+  readonly horizon: number;
+  readonly random: Stream;
+
+  constructor(code: BlackBox, horizon: number, random: Stream) {
+    this.code = code;
+    this.horizon = horizon;
+    this.random = random;
+  }
 
   /** Makes a run whose initial point and answers are independent Gaussian vectors, each times a `size`. */
   onRandom(dimension: number, size = () => 1): Trace {

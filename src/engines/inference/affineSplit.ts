@@ -5,10 +5,10 @@
  * observation is the worst case at one point (the values of the parameters) after k iterations.
  */
 
-import type { Symbols } from '../pep/query/symbols.js';
-import { ACCURACY, agree } from './regression/samples.js';
-import type { SampleSpace } from './samplePoints.js';
-import type { Observation, ValueSource } from './values.js';
+import type { Symbols } from '../pep/query/symbols.ts';
+import { ACCURACY, agree } from './regression/samples.ts';
+import type { SampleSpace } from './samplePoints.ts';
+import type { Observation, ValueSource } from './values.ts';
 
 /** The relative accuracy of a difference of two worst cases, which is lower than that of each. */
 const COARSE = 10 * ACCURACY;
@@ -39,12 +39,15 @@ export function* affineVariable(values: ValueSource, space: SampleSpace): Genera
 /** Supplies the intercept (`rest`) or the slope of the worst case in one variable, from its values at 1 and 2. */
 export class PartValues implements ValueSource {
   readonly accuracy = COARSE;
+  private readonly source: ValueSource;
+  private readonly variable: string;
+  private readonly part: 'rest' | 'slope';
 
-  constructor(
-    private readonly source: ValueSource,
-    private readonly variable: string,
-    private readonly part: 'rest' | 'slope',
-  ) {}
+  constructor(source: ValueSource, variable: string, part: 'rest' | 'slope') {
+    this.source = source;
+    this.variable = variable;
+    this.part = part;
+  }
 
   *at(point: Symbols, k: number): Generator<Observation, Observation | undefined> {
     const atOne = yield* this.source.at({ ...point, [this.variable]: 1 }, k);

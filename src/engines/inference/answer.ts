@@ -6,25 +6,25 @@
  * features, which are derived quantities with a symbol of their own (`features.ts`).
  */
 
-import { maxOf, minOf } from '../../common/arrays.js';
-import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { isApply } from '../../language/ir/traverse.js';
-import { formulaText } from '../../language/print/formula.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import type { Proof } from '../../model/definitions/proof.js';
-import { variableFor } from '../../model/simulation/text/describe.js';
-import type { Symbols } from '../pep/query/symbols.js';
-import { STARTS } from '../pep/query/symbols.js';
-import type { BestSchedule } from './bestSchedule.js';
-import type { Feature } from './features.js';
-import { type Question, unitOfUnknown } from './query.js';
-import { lengthOf, tidied, withoutCanceled } from './regression/tidy.js';
-import { upperEnvelope } from './regression/upperEnvelope.js';
-import type { SampleSpace } from './samplePoints.js';
-import { samplesOf } from './samplingPlan.js';
-import { filled } from './unknown.js';
-import type { Observation } from './values.js';
+import { maxOf, minOf } from '../../common/arrays.ts';
+import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { isApply } from '../../language/ir/traverse.ts';
+import { formulaText } from '../../language/print/formula.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { Proof } from '../../model/definitions/proof.ts';
+import { variableFor } from '../../model/simulation/text/describe.ts';
+import type { Symbols } from '../pep/query/symbols.ts';
+import { STARTS } from '../pep/query/symbols.ts';
+import type { BestSchedule } from './bestSchedule.ts';
+import type { Feature } from './features.ts';
+import { type Question, unitOfUnknown } from './query.ts';
+import { lengthOf, tidied, withoutCanceled } from './regression/tidy.ts';
+import { upperEnvelope } from './regression/upperEnvelope.ts';
+import type { SampleSpace } from './samplePoints.ts';
+import { samplesOf } from './samplingPlan.ts';
+import { filled } from './unknown.ts';
+import type { Observation } from './values.ts';
 
 /** The schema of an answer as JSON. Fields may be added, but never renamed or removed. */
 export const ANSWER_SCHEMA = 'boundlab/answer@2';

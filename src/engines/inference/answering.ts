@@ -6,11 +6,11 @@
  * functions are generators that yield each computed worst case, so that the caller can show progress.
  */
 
-import { NOW } from '../../language/ir/build.js';
-import { freeSymbols, symbolic, withValue } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { plus } from '../../language/ir/traverse.js';
-import type { Symbols } from '../pep/query/symbols.js';
+import { NOW } from '../../language/ir/build.ts';
+import { freeSymbols, symbolic, withValue } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { plus } from '../../language/ir/traverse.ts';
+import type { Symbols } from '../pep/query/symbols.ts';
 import {
   type Answer,
   commonFields,
@@ -20,20 +20,20 @@ import {
   printed,
   upperBoundOf,
   withUnits,
-} from './answer.js';
-import { bestValues } from './bestValues.js';
-import type { ResultCache } from './cache.js';
-import { isConstant, leastConstant } from './constant.js';
-import type { Feature } from './features.js';
-import type { Question } from './query.js';
-import { tidied } from './regression/tidy.js';
-import { SampleSpace, withOptionalDefinitions } from './samplePoints.js';
-import { surveyed } from './samplingPlan.js';
-import { answerSchedule } from './scheduled.js';
-import { FormulaSearch } from './search.js';
-import type { RegionalFit } from './twoBranches.js';
-import { isExceededLater, unscalableUnits, validWhere } from './validity.js';
-import { CachedValues, type Observation, type ValueSource, worstValue } from './values.js';
+} from './answer.ts';
+import { bestValues } from './bestValues.ts';
+import type { ResultCache } from './cache.ts';
+import { isConstant, leastConstant } from './constant.ts';
+import type { Feature } from './features.ts';
+import type { Question } from './query.ts';
+import { tidied } from './regression/tidy.ts';
+import { SampleSpace, withOptionalDefinitions } from './samplePoints.ts';
+import { surveyed } from './samplingPlan.ts';
+import { answerSchedule } from './scheduled.ts';
+import { FormulaSearch } from './search.ts';
+import type { RegionalFit } from './twoBranches.ts';
+import { isExceededLater, unscalableUnits, validWhere } from './validity.ts';
+import { CachedValues, type Observation, type ValueSource, worstValue } from './values.ts';
 
 /** The options of {@link answering}. */
 export interface AnsweringOptions {

@@ -2,15 +2,15 @@
  * The loop behind every front end of `ask`, which fills in the `?` of a theorem. For each `?` it solves performance
  * estimation problems (PEPs), fits a formula to their values, certifies it, and searches for a proof.
  */
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import type { Answer } from './answer.js';
-import { type AnsweringOptions, answering } from './answering.js';
-import { certified, proved } from './confirm.js';
-import { withCondition } from './firstIteration.js';
-import { openQuestions } from './open.js';
-import { comparePublished } from './published.js';
-import type { Question } from './query.js';
-import type { Observation } from './values.js';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import type { Answer } from './answer.ts';
+import { type AnsweringOptions, answering } from './answering.ts';
+import { certified, proved } from './confirm.ts';
+import { withCondition } from './firstIteration.ts';
+import { openQuestions } from './open.ts';
+import { comparePublished } from './published.ts';
+import type { Question } from './query.ts';
+import type { Observation } from './values.ts';
 
 export interface AnswerOptions extends AnsweringOptions {
   /** Restricts the queries to the claim with this index. */

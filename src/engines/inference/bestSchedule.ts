@@ -5,14 +5,14 @@
  * performance estimation problem (`steps.ts`). The function is nonconvex, so several initial guesses are tried.
  */
 
-import { solve } from '../../model/library/computations/matrices.js';
-import type { Symbols } from '../pep/query/symbols.js';
-import { cached } from './cache.js';
-import { joinedSchedule } from './concatenatedSchedules.js';
-import { descend, type ValueAndGradient } from './descend.js';
-import type { Question } from './query.js';
-import { StepsOfChoice } from './steps.js';
-import type { OpenParameter } from './unknown.js';
+import { solve } from '../../model/library/computations/matrices.ts';
+import type { Symbols } from '../pep/query/symbols.ts';
+import { cached } from './cache.ts';
+import { joinedSchedule } from './concatenatedSchedules.ts';
+import { descend, type ValueAndGradient } from './descend.ts';
+import type { Question } from './query.ts';
+import { StepsOfChoice } from './steps.ts';
+import type { OpenParameter } from './unknown.ts';
 
 /** The best values of a parameter in each iteration for one horizon, and the resulting worst case. */
 export interface BestSchedule {

@@ -5,19 +5,19 @@
  * horizons are the observations to which `ask` then fits a formula.
  */
 
-import { literal } from '../../language/ir/build.js';
-import { operation } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { UNKNOWN } from '../../language/ir/solve.js';
-import { withParameters } from '../../model/definitions/applyChange.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { minimize } from '../pep/minimize.js';
-import type { Symbols } from '../pep/query/symbols.js';
-import type { ResultCache } from './cache.js';
-import { type Question, questionOf, unitOfUnknown } from './query.js';
-import { SampleSpace } from './samplePoints.js';
-import { hasChoice, type OpenParameter } from './unknown.js';
-import { CachedValues, type MissingValue, type Observation, unsolved, type ValueSource } from './values.js';
+import { literal } from '../../language/ir/build.ts';
+import { operation } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { UNKNOWN } from '../../language/ir/solve.ts';
+import { withParameters } from '../../model/definitions/applyChange.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { minimize } from '../pep/minimize.ts';
+import type { Symbols } from '../pep/query/symbols.ts';
+import type { ResultCache } from './cache.ts';
+import { type Question, questionOf, unitOfUnknown } from './query.ts';
+import { SampleSpace } from './samplePoints.ts';
+import { hasChoice, type OpenParameter } from './unknown.ts';
+import { CachedValues, type MissingValue, type Observation, unsolved, type ValueSource } from './values.ts';
 
 /** The accuracy of the minimizer, as a fraction of the range. It is reached only if the worst case has a kink there. */
 const RESOLUTION = 1e-8;

@@ -6,23 +6,23 @@
  * constants, such as L and D, normalized to 1. These are called its units.
  */
 
-import { WORK_PER_SECOND } from '../../common/work.js';
-import { conjunction, literal, NOW } from '../../language/ir/build.js';
-import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../../language/ir/formula.js';
-import type { Expr, Reference } from '../../language/ir/nodes.js';
-import { fromIteration } from '../../language/ir/schedule.js';
-import { withParameters } from '../../model/definitions/applyChange.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import type { ParameterRule } from '../../model/definitions/theorem.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { certify } from '../pep/certificate/certify.js';
-import { STARTS, type Symbols } from '../pep/query/symbols.js';
-import { answer } from '../pep/worstCase.js';
-import { checkClaim, proveClaim } from '../proofs/prove.js';
-import type { Answer, AnswerCheck } from './answer.js';
-import { featureSets, sumOf } from './features.js';
-import type { Question } from './query.js';
-import { SampleSpace } from './samplePoints.js';
+import { WORK_PER_SECOND } from '../../common/work.ts';
+import { conjunction, literal, NOW } from '../../language/ir/build.ts';
+import { freeSymbols, mapLeaves, operation, symbolic, valueKey, withValue } from '../../language/ir/formula.ts';
+import type { Expr, Reference } from '../../language/ir/nodes.ts';
+import { fromIteration } from '../../language/ir/schedule.ts';
+import { withParameters } from '../../model/definitions/applyChange.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { ParameterRule } from '../../model/definitions/theorem.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { certify } from '../pep/certificate/certify.ts';
+import { STARTS, type Symbols } from '../pep/query/symbols.ts';
+import { answer } from '../pep/worstCase.ts';
+import { checkClaim, proveClaim } from '../proofs/prove.ts';
+import type { Answer, AnswerCheck } from './answer.ts';
+import { featureSets, sumOf } from './features.ts';
+import type { Question } from './query.ts';
+import { SampleSpace } from './samplePoints.ts';
 
 /** The horizons at which a formula is certified. Short ones are fast, but k = 1 shows too little. */
 const MIN_HORIZON = 2;

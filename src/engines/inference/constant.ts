@@ -4,13 +4,13 @@
  * `ask` first fits a formula in k to the factor that each horizon needs. The answer is the supremum of that formula.
  */
 
-import { maxOf } from '../../common/arrays.js';
-import { freeSymbols } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import type { Question } from './query.js';
-import { FormulaFinder } from './regression/symbolicRegression.js';
-import { valuesAt } from './regression/trees.js';
-import type { SampleSpace } from './samplePoints.js';
+import { maxOf } from '../../common/arrays.ts';
+import { freeSymbols } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import type { Question } from './query.ts';
+import { FormulaFinder } from './regression/symbolicRegression.ts';
+import { valuesAt } from './regression/trees.ts';
+import type { SampleSpace } from './samplePoints.ts';
 
 /** The values of k over which the supremum is taken. */
 const HORIZONS = [...Array.from({ length: 100 }, (_, i) => i + 1), 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];

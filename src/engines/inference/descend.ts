@@ -1,8 +1,8 @@
 /** A trust-region cutting-plane method for the maximum of smooth functions. */
 
-import { maxOf } from '../../common/arrays.js';
-import type { Constraint, LinearForm } from '../../numerics/sdp/sdp.js';
-import { solveSdp } from '../../numerics/sdp/solve.js';
+import { maxOf } from '../../common/arrays.ts';
+import type { Constraint, LinearForm } from '../../numerics/sdp/sdp.ts';
+import { solveSdp } from '../../numerics/sdp/solve.ts';
 
 /** A value and its gradient. */
 export interface ValueAndGradient {

@@ -7,29 +7,29 @@
  * function of one variable. All values are for the normalization L = D = 1.
  */
 
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { COUNTER } from '../../language/ir/build.js';
-import { type Dimension, dimension, pure, sameDimension } from '../../language/ir/dimension.js';
-import { freeSymbols, leavesOf, soleSymbol } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { isOfRun } from '../../language/ir/time.js';
-import { isScalar } from '../../language/ir/traverse.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { diagonalQuadratic } from '../../model/problems/functions/diagonalQuadratic.js';
-import { linear } from '../../model/problems/functions/linear.js';
-import { huberLink } from '../../model/problems/functions/links.js';
-import { separable } from '../../model/problems/functions/ridges.js';
-import { symbolText } from '../../model/simulation/text/describe.js';
-import { readClaim } from '../pep/query/readClaim.js';
-import { completed, type Symbols, valueIn } from '../pep/query/symbols.js';
-import { symbolDimensions } from '../testing/dimensions/units.js';
-import { cached } from './cache.js';
-import { argmaxOn, type LineProblem, position, runOnLine } from './oneDimensionalRuns.js';
-import type { Question } from './query.js';
-import { valuesAt } from './regression/trees.js';
-import type { SampleSpace } from './samplePoints.js';
-import { unitOf } from './units.js';
-import type { Observation } from './values.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { COUNTER } from '../../language/ir/build.ts';
+import { type Dimension, dimension, pure, sameDimension } from '../../language/ir/dimension.ts';
+import { freeSymbols, leavesOf, soleSymbol } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { isOfRun } from '../../language/ir/time.ts';
+import { isScalar } from '../../language/ir/traverse.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { diagonalQuadratic } from '../../model/problems/functions/diagonalQuadratic.ts';
+import { linear } from '../../model/problems/functions/linear.ts';
+import { huberLink } from '../../model/problems/functions/links.ts';
+import { separable } from '../../model/problems/functions/ridges.ts';
+import { symbolText } from '../../model/simulation/text/describe.ts';
+import { readClaim } from '../pep/query/readClaim.ts';
+import { completed, type Symbols, valueIn } from '../pep/query/symbols.ts';
+import { symbolDimensions } from '../testing/dimensions/units.ts';
+import { cached } from './cache.ts';
+import { argmaxOn, type LineProblem, position, runOnLine } from './oneDimensionalRuns.ts';
+import type { Question } from './query.ts';
+import { valuesAt } from './regression/trees.ts';
+import type { SampleSpace } from './samplePoints.ts';
+import { unitOf } from './units.ts';
+import type { Observation } from './values.ts';
 
 /** A quantity that is computed from the sampled variables. `at` returns its value after k iterations. */
 export interface Feature {

@@ -6,17 +6,17 @@
  * The worst case at k = 0 is that of a method which stands still for one step.
  */
 
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { conjunction, literal } from '../../language/ir/build.js';
-import { freeSymbols, withValue } from '../../language/ir/formula.js';
-import { firstAllowedBy, fromIteration } from '../../language/ir/schedule.js';
-import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { worstCase } from '../pep/worstCase.js';
-import { MUTANTS, withStep } from '../testing/stages/vacuity.js';
-import { type Answer, printed } from './answer.js';
-import { withNumbers } from './confirm.js';
-import { type Question, withRight } from './query.js';
-import { EQUAL, type Observation } from './values.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { conjunction, literal } from '../../language/ir/build.ts';
+import { freeSymbols, withValue } from '../../language/ir/formula.ts';
+import { firstAllowedBy, fromIteration } from '../../language/ir/schedule.ts';
+import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { worstCase } from '../pep/worstCase.ts';
+import { MUTANTS, withStep } from '../testing/stages/vacuity.ts';
+import { type Answer, printed } from './answer.ts';
+import { withNumbers } from './confirm.ts';
+import { type Question, withRight } from './query.ts';
+import { EQUAL, type Observation } from './values.ts';
 
 /** Adds the condition of the claim to an answer with a bound, and `k >= 1` unless the bound also holds at k = 0. */
 export function withCondition(question: Question, found: Answer): Answer {

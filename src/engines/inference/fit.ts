@@ -6,21 +6,21 @@
  * size of a formula is roughly its number of symbols and numerals.
  */
 
-import { append } from '../../common/arrays.js';
-import { literal } from '../../language/ir/build.js';
-import { withValue } from '../../language/ir/formula.js';
-import { areFinite, type Feature, sumOf } from './features.js';
-import { Branches } from './regression/branches.js';
-import { fitGrowth, fitSum } from './regression/growth.js';
-import type { Candidate } from './regression/quotient.js';
-import { ACCURACY, meets, type Samples } from './regression/samples.js';
-import { FormulaFinder, LONGEST } from './regression/symbolicRegression.js';
-import { asOneRate } from './regression/tidy.js';
-import { valuesAt } from './regression/trees.js';
-import { upperEnvelope } from './regression/upperEnvelope.js';
-import type { SampleSpace } from './samplePoints.js';
-import { grid, type Survey, samplesOf } from './samplingPlan.js';
-import type { Observation, ValueSource } from './values.js';
+import { append } from '../../common/arrays.ts';
+import { literal } from '../../language/ir/build.ts';
+import { withValue } from '../../language/ir/formula.ts';
+import { areFinite, type Feature, sumOf } from './features.ts';
+import { Branches } from './regression/branches.ts';
+import { fitGrowth, fitSum } from './regression/growth.ts';
+import type { Candidate } from './regression/quotient.ts';
+import { ACCURACY, meets, type Samples } from './regression/samples.ts';
+import { FormulaFinder, LONGEST } from './regression/symbolicRegression.ts';
+import { asOneRate } from './regression/tidy.ts';
+import { valuesAt } from './regression/trees.ts';
+import { upperEnvelope } from './regression/upperEnvelope.ts';
+import type { SampleSpace } from './samplePoints.ts';
+import { grid, type Survey, samplesOf } from './samplingPlan.ts';
+import type { Observation, ValueSource } from './values.ts';
 
 /** The number of fits. After a failed validation, the point that failed joins the training data. */
 const ROUNDS = 2;

@@ -1,21 +1,21 @@
 /** Runs a theorem's method on functions of one variable, which often attain the worst case. */
 
-import { maxOf } from '../../common/arrays.js';
-import type { Measure } from '../../model/definitions/measure.js';
-import { l1Norm } from '../../model/problems/functions/l1Norm.js';
-import type { Objective, Problem } from '../../model/problems/problem.js';
-import { measure } from '../../model/simulation/define/defineMeasure.js';
-import { methodParameters } from '../../model/simulation/run/methodParameters.js';
-import { trajectory } from '../../model/simulation/run/trajectory.js';
-import { interpretFloat, interpretMoments } from '../../model/simulation/setup/interpret.js';
-import { sharedArena } from '../../numerics/arena.js';
-import { goldenSection } from '../../numerics/goldenSection.js';
-import { seededStreams } from '../../numerics/random.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import type { Scalar } from '../../numerics/spaces/space.js';
-import { readClaim } from '../pep/query/readClaim.js';
-import { COUNT, completed, type Symbols } from '../pep/query/symbols.js';
-import type { Question } from './query.js';
+import { maxOf } from '../../common/arrays.ts';
+import type { Measure } from '../../model/definitions/measure.ts';
+import { l1Norm } from '../../model/problems/functions/l1Norm.ts';
+import type { Objective, Problem } from '../../model/problems/problem.ts';
+import { measure } from '../../model/simulation/define/defineMeasure.ts';
+import { methodParameters } from '../../model/simulation/run/methodParameters.ts';
+import { trajectory } from '../../model/simulation/run/trajectory.ts';
+import { interpretFloat, interpretMoments } from '../../model/simulation/setup/interpret.ts';
+import { sharedArena } from '../../numerics/arena.ts';
+import { goldenSection } from '../../numerics/goldenSection.ts';
+import { seededStreams } from '../../numerics/random.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../numerics/spaces/space.ts';
+import { readClaim } from '../pep/query/readClaim.ts';
+import { COUNT, completed, type Symbols } from '../pep/query/symbols.ts';
+import type { Question } from './query.ts';
 
 /** A measure that returns the iterate of a one-dimensional run, times its initial point. */
 export const position: Measure = measure({

@@ -2,13 +2,13 @@
  * Lists the questions that `ask` answers for a theorem: one for its parameters with a `?`, and one for each such bound.
  */
 
-import { hasPlaceholder } from '../../language/ir/formula.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import type { Answer } from './answer.js';
-import { parameterQuestion, withParameter } from './bestValues.js';
-import { type Question, questionOf } from './query.js';
-import { withSteps } from './steps.js';
-import { openParameters } from './unknown.js';
+import { hasPlaceholder } from '../../language/ir/formula.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import type { Answer } from './answer.ts';
+import { parameterQuestion, withParameter } from './bestValues.ts';
+import { type Question, questionOf } from './query.ts';
+import { withSteps } from './steps.ts';
+import { openParameters } from './unknown.ts';
 
 /**
  * Yields the questions in order, and receives the answer to each, because a bound depends on the parameters that were

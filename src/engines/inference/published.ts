@@ -1,14 +1,14 @@
 /** Compares the bound that a theorem states with the worst cases that `ask` has computed for it. */
 
-import { maxOf } from '../../common/arrays.js';
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { confirmedVerdict } from '../pep/compareWithBound.js';
-import type { Symbols } from '../pep/query/symbols.js';
-import { worstCase } from '../pep/worstCase.js';
-import type { Answer, PublishedBound } from './answer.js';
-import { printed } from './answer.js';
-import type { Question } from './query.js';
-import { EQUAL } from './values.js';
+import { maxOf } from '../../common/arrays.ts';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { confirmedVerdict } from '../pep/compareWithBound.ts';
+import type { Symbols } from '../pep/query/symbols.ts';
+import { worstCase } from '../pep/worstCase.ts';
+import type { Answer, PublishedBound } from './answer.ts';
+import { printed } from './answer.ts';
+import type { Question } from './query.ts';
+import { EQUAL } from './values.ts';
 
 /** At most this many sample points are searched for a counterexample. */
 const MAX_CANDIDATES = 3;

@@ -6,23 +6,23 @@
  * two symbols.
  */
 
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { unitsOf } from '../../language/check/units.js';
-import { literal } from '../../language/ir/build.js';
-import { type Dimension, isPure, product } from '../../language/ir/dimension.js';
-import { hasPlaceholder, leavesOf, operation, storedTimeOf, symbolic, valueKey } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { UNKNOWN } from '../../language/ir/solve.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import { claimNumber } from '../../model/simulation/cases/userTestCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { pose } from '../pep/formulate.js';
-import { readClaim } from '../pep/query/readClaim.js';
-import { STARTS } from '../pep/query/symbols.js';
-import { worstCase } from '../pep/worstCase.js';
-import { symbolDimensions } from '../testing/dimensions/units.js';
-import { type Units, unitOf } from './units.js';
-import { filled, type OpenParameter } from './unknown.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { unitsOf } from '../../language/check/units.ts';
+import { literal } from '../../language/ir/build.ts';
+import { type Dimension, isPure, product } from '../../language/ir/dimension.ts';
+import { hasPlaceholder, leavesOf, operation, storedTimeOf, symbolic, valueKey } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { UNKNOWN } from '../../language/ir/solve.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import { claimNumber } from '../../model/simulation/cases/userTestCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { pose } from '../pep/formulate.ts';
+import { readClaim } from '../pep/query/readClaim.ts';
+import { STARTS } from '../pep/query/symbols.ts';
+import { worstCase } from '../pep/worstCase.ts';
+import { symbolDimensions } from '../testing/dimensions/units.ts';
+import { type Units, unitOf } from './units.ts';
+import { filled, type OpenParameter } from './unknown.ts';
 
 /** A claim whose right side has a `?`, or whose parameters have one. */
 export interface Question {

@@ -6,22 +6,22 @@
  * fixed at their default values. A point has the values of all these symbols.
  */
 
-import { maxOf, minOf } from '../../common/arrays.js';
-import { InstanceError } from '../../common/errors.js';
-import { type Dimension, isPure } from '../../language/ir/dimension.js';
-import { freeSymbols, numeralValue } from '../../language/ir/formula.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import { parameterFormula } from '../../model/definitions/method.js';
-import { checkRule, ruleOf } from '../../model/definitions/parameterRules.js';
-import type { ParameterRule } from '../../model/definitions/theorem.js';
-import { lookUpAssumption } from '../../model/simulation/setup/registry.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../numerics/pow.js';
-import { readClaim } from '../pep/query/readClaim.js';
-import { completed, STARTS, type Symbols, valueIn } from '../pep/query/symbols.js';
-import { symbolDimensions } from '../testing/dimensions/units.js';
-import { agree } from './regression/samples.js';
-import { type Measured, Units, unitOf } from './units.js';
+import { maxOf, minOf } from '../../common/arrays.ts';
+import { InstanceError } from '../../common/errors.ts';
+import { type Dimension, isPure } from '../../language/ir/dimension.ts';
+import { freeSymbols, numeralValue } from '../../language/ir/formula.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import { parameterFormula } from '../../model/definitions/method.ts';
+import { checkRule, ruleOf } from '../../model/definitions/parameterRules.ts';
+import type { ParameterRule } from '../../model/definitions/theorem.ts';
+import { lookUpAssumption } from '../../model/simulation/setup/registry.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../numerics/pow.ts';
+import { readClaim } from '../pep/query/readClaim.ts';
+import { completed, STARTS, type Symbols, valueIn } from '../pep/query/symbols.ts';
+import { symbolDimensions } from '../testing/dimensions/units.ts';
+import { agree } from './regression/samples.ts';
+import { type Measured, Units, unitOf } from './units.ts';
 
 /** A variable of the regression, with the range in which it is sampled. */
 interface SampledVariable {
@@ -101,12 +101,14 @@ export class SampleSpace {
   readonly hasLower: boolean;
   private readonly varied: readonly SampledVariable[];
   private readonly dimensions: Readonly<Record<string, string>>;
+  private readonly underTest: TheoremUnderTest;
+  private readonly claim: Claim;
+  readonly options: SpaceOptions;
 
-  constructor(
-    private readonly underTest: TheoremUnderTest,
-    private readonly claim: Claim,
-    readonly options: SpaceOptions = {},
-  ) {
+  constructor(underTest: TheoremUnderTest, claim: Claim, options: SpaceOptions = {}) {
+    this.underTest = underTest;
+    this.claim = claim;
+    this.options = options;
     const { given = {}, unknowns = [], frozen, isWide } = options;
     const symbols = completed(readClaim(underTest, claim), DEFAULT_HORIZON, given);
     this.dimensions = symbolDimensions(underTest);

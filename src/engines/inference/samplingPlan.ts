@@ -6,11 +6,11 @@
  * the points at which every parameter is near an end of its range (`samplePoints.ts`).
  */
 
-import { append } from '../../common/arrays.js';
-import type { Feature } from './features.js';
-import type { Samples } from './regression/samples.js';
-import type { SampleSpace } from './samplePoints.js';
-import type { Observation, ValueSource } from './values.js';
+import { append } from '../../common/arrays.ts';
+import type { Feature } from './features.ts';
+import type { Samples } from './regression/samples.ts';
+import type { SampleSpace } from './samplePoints.ts';
+import type { Observation, ValueSource } from './values.ts';
 
 /**
  * The two horizons at each training point. The worst case may be the maximum of two formulas, and with one horizon a

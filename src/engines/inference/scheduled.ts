@@ -5,19 +5,19 @@
  * and T is fitted to them. A point has the values of the other symbols, such as mu.
  */
 
-import { minOf } from '../../common/arrays.js';
-import { freeSymbols, symbolic } from '../../language/ir/formula.js';
-import type { Symbols } from '../pep/query/symbols.js';
-import { type Answer, commonFields, defaultPoint, printed, upperBoundOf, withHorizon, withUnits } from './answer.js';
-import { type BestChoice, type BestSchedule, bestChoice } from './bestSchedule.js';
-import { cached, type ResultCache } from './cache.js';
-import { type Fit, fitted } from './fit.js';
-import type { Question } from './query.js';
-import { agree } from './regression/samples.js';
-import type { SampleSpace } from './samplePoints.js';
-import type { OpenParameter } from './unknown.js';
-import { validWhere } from './validity.js';
-import type { Observation } from './values.js';
+import { minOf } from '../../common/arrays.ts';
+import { freeSymbols, symbolic } from '../../language/ir/formula.ts';
+import type { Symbols } from '../pep/query/symbols.ts';
+import { type Answer, commonFields, defaultPoint, printed, upperBoundOf, withHorizon, withUnits } from './answer.ts';
+import { type BestChoice, type BestSchedule, bestChoice } from './bestSchedule.ts';
+import { cached, type ResultCache } from './cache.ts';
+import { type Fit, fitted } from './fit.ts';
+import type { Question } from './query.ts';
+import { agree } from './regression/samples.ts';
+import type { SampleSpace } from './samplePoints.ts';
+import type { OpenParameter } from './unknown.ts';
+import { validWhere } from './validity.ts';
+import type { Observation } from './values.ts';
 
 /**
  * The default largest horizon for schedules and for constants. A constant gives only one value for each horizon, so it

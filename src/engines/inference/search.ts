@@ -7,20 +7,20 @@
  * whose maximum is the worst case. Each worst case takes one performance estimation problem (PEP).
  */
 
-import { freeSymbols, operation, symbolic, withValue } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { isApply } from '../../language/ir/traverse.js';
-import { pow } from '../../numerics/pow.js';
-import { affineVariable, PartValues } from './affineSplit.js';
-import { isConstant } from './constant.js';
-import { type Feature, featureSets, freeName, parameterFeature, theoremFeatures } from './features.js';
-import { type Fit, fails, fitted, fitValues, fitWithFeatures, MIDDLE, SHORT } from './fit.js';
-import type { Question } from './query.js';
-import type { Candidate } from './regression/quotient.js';
-import type { SampleSpace } from './samplePoints.js';
-import { lateValues, type Survey, surveyed, valuesAfter } from './samplingPlan.js';
-import { fitBranches, type RegionalFit, withSecondBranch } from './twoBranches.js';
-import type { Observation, ValueSource } from './values.js';
+import { freeSymbols, operation, symbolic, withValue } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { isApply } from '../../language/ir/traverse.ts';
+import { pow } from '../../numerics/pow.ts';
+import { affineVariable, PartValues } from './affineSplit.ts';
+import { isConstant } from './constant.ts';
+import { type Feature, featureSets, freeName, parameterFeature, theoremFeatures } from './features.ts';
+import { type Fit, fails, fitted, fitValues, fitWithFeatures, MIDDLE, SHORT } from './fit.ts';
+import type { Question } from './query.ts';
+import type { Candidate } from './regression/quotient.ts';
+import type { SampleSpace } from './samplePoints.ts';
+import { lateValues, type Survey, surveyed, valuesAfter } from './samplingPlan.ts';
+import { fitBranches, type RegionalFit, withSecondBranch } from './twoBranches.ts';
+import type { Observation, ValueSource } from './values.ts';
 
 /** A computation that yields each worst case when it is solved, and may return a result. */
 type SearchStep<T> = Generator<Observation, T | undefined>;
@@ -34,10 +34,13 @@ const SUMS = { rest: ['B', 'Z'], slope: ['S', 'W'] } as const;
 
 /** Searches for the most general formula: on the entire region first, and then on smaller and smaller parts of it. */
 export class FormulaSearch {
-  constructor(
-    private readonly question: Question,
-    private readonly values: ValueSource,
-  ) {}
+  private readonly question: Question;
+  private readonly values: ValueSource;
+
+  constructor(question: Question, values: ValueSource) {
+    this.question = question;
+    this.values = values;
+  }
 
   *within(fullSpace: SampleSpace, survey: Survey): SearchStep<RegionalFit> {
     const found =

@@ -5,22 +5,22 @@
  * schedule becomes one parameter for each iteration: eta0, eta1, and so on.
  */
 
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { conditional, literal, NOW } from '../../language/ir/build.js';
-import { operation, symbolic, withValue } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { UNKNOWN } from '../../language/ir/solve.js';
-import { withParameters } from '../../model/definitions/applyChange.js';
-import { parameterFormula } from '../../model/definitions/method.js';
-import type { ParameterRule } from '../../model/definitions/theorem.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import type { LinearForm, Solution } from '../../numerics/sdp/sdp.js';
-import { solveSdp } from '../../numerics/sdp/solve.js';
-import { type FormulatedPep, pose } from '../pep/formulate.js';
-import type { Symbols } from '../pep/query/symbols.js';
-import { formulateTerms, worstTerm } from '../pep/worstCase.js';
-import type { ValueAndGradient } from './descend.js';
-import type { OpenParameter } from './unknown.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { conditional, literal, NOW } from '../../language/ir/build.ts';
+import { operation, symbolic, withValue } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { UNKNOWN } from '../../language/ir/solve.ts';
+import { withParameters } from '../../model/definitions/applyChange.ts';
+import { parameterFormula } from '../../model/definitions/method.ts';
+import type { ParameterRule } from '../../model/definitions/theorem.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import type { LinearForm, Solution } from '../../numerics/sdp/sdp.ts';
+import { solveSdp } from '../../numerics/sdp/solve.ts';
+import { type FormulatedPep, pose } from '../pep/formulate.ts';
+import type { Symbols } from '../pep/query/symbols.ts';
+import { formulateTerms, worstTerm } from '../pep/worstCase.ts';
+import type { ValueAndGradient } from './descend.ts';
+import type { OpenParameter } from './unknown.ts';
 
 /** The range of each value, which is wide enough for any sensible step size at L = D = 1. */
 const UNRESTRICTED: ParameterRule = {
@@ -41,14 +41,20 @@ const SHIFT = 1e-7;
 export class StepsOfChoice {
   private readonly underTest: TheoremUnderTest;
   private readonly names: readonly string[];
+  private readonly claim: number;
+  private readonly horizon: number;
+  private readonly point: Symbols;
 
   constructor(
     original: TheoremUnderTest,
-    private readonly claim: number,
+    claim: number,
     chosen: readonly OpenParameter[],
-    private readonly horizon: number,
-    private readonly point: Symbols,
+    horizon: number,
+    point: Symbols,
   ) {
+    this.claim = claim;
+    this.horizon = horizon;
+    this.point = point;
     const namesOf = ({ name, eachStep }: OpenParameter): string[] =>
       eachStep ? Array.from({ length: horizon }, (_, k) => `${name}${k}`) : [name];
     this.names = chosen.flatMap(namesOf);

@@ -5,15 +5,15 @@
  * worst cases in it (`survey.ts`).
  */
 
-import { operation } from '../../language/ir/formula.js';
-import { type Fit, fails, fitted } from './fit.js';
-import { Branches } from './regression/branches.js';
-import type { Candidate } from './regression/quotient.js';
-import { FormulaFinder } from './regression/symbolicRegression.js';
-import { asOneRate } from './regression/tidy.js';
-import type { SampleSpace } from './samplePoints.js';
-import { type Survey, samplesOf, surveyed } from './samplingPlan.js';
-import type { Observation, ValueSource } from './values.js';
+import { operation } from '../../language/ir/formula.ts';
+import { type Fit, fails, fitted } from './fit.ts';
+import { Branches } from './regression/branches.ts';
+import type { Candidate } from './regression/quotient.ts';
+import { FormulaFinder } from './regression/symbolicRegression.ts';
+import { asOneRate } from './regression/tidy.ts';
+import type { SampleSpace } from './samplePoints.ts';
+import { type Survey, samplesOf, surveyed } from './samplingPlan.ts';
+import type { Observation, ValueSource } from './values.ts';
 
 /** A fit, with the sample space and the survey on which it was validated. */
 export interface RegionalFit extends Fit {

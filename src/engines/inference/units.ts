@@ -3,12 +3,12 @@
  * and their powers are restored afterwards. A unit is a power of F (function values) times a power of X (distances).
  */
 
-import { literal } from '../../language/ir/build.js';
-import { type Dimension, dimension, isPure, product, pure } from '../../language/ir/dimension.js';
-import { operation, symbolic } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { pow } from '../../numerics/pow.js';
-import type { Symbols } from '../pep/query/symbols.js';
+import { literal } from '../../language/ir/build.ts';
+import { type Dimension, dimension, isPure, product, pure } from '../../language/ir/dimension.ts';
+import { operation, symbolic } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { pow } from '../../numerics/pow.ts';
+import type { Symbols } from '../pep/query/symbols.ts';
 
 /** A symbol and its unit. */
 export interface Measured {

@@ -1,8 +1,8 @@
 /** Finds the `?` in a bound or a parameter, fills it in, and solves for it. */
 
-import { hasPlaceholder } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import type { Theorem, TheoremTests } from '../../model/definitions/theorem.js';
+import { hasPlaceholder } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import type { Theorem, TheoremTests } from '../../model/definitions/theorem.ts';
 
 /** A parameter to be found: `?` is one value for all iterations, and `?_k` is one for each. */
 export interface OpenParameter {

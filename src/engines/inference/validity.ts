@@ -6,21 +6,21 @@
  * other values of the normalized symbols.
  */
 
-import { maxOf, minOf } from '../../common/arrays.js';
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { freeSymbols, soleSymbol } from '../../language/ir/formula.js';
-import { unknownIn } from '../../language/ir/solve.js';
-import { readClaim } from '../pep/query/readClaim.js';
-import type { Answer } from './answer.js';
-import { quadraticFromStart } from './features.js';
-import type { Fit } from './fit.js';
-import { runOnLine } from './oneDimensionalRuns.js';
-import { dimensionOfUnknown, type Question } from './query.js';
-import { agree } from './regression/samples.js';
-import { valuesAt } from './regression/trees.js';
-import type { SampleSpace } from './samplePoints.js';
-import { samplesOf } from './samplingPlan.js';
-import type { Observation, ValueSource } from './values.js';
+import { maxOf, minOf } from '../../common/arrays.ts';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { freeSymbols, soleSymbol } from '../../language/ir/formula.ts';
+import { unknownIn } from '../../language/ir/solve.ts';
+import { readClaim } from '../pep/query/readClaim.ts';
+import type { Answer } from './answer.ts';
+import { quadraticFromStart } from './features.ts';
+import type { Fit } from './fit.ts';
+import { runOnLine } from './oneDimensionalRuns.ts';
+import { dimensionOfUnknown, type Question } from './query.ts';
+import { agree } from './regression/samples.ts';
+import { valuesAt } from './regression/trees.ts';
+import type { SampleSpace } from './samplePoints.ts';
+import { samplesOf } from './samplingPlan.ts';
+import type { Observation, ValueSource } from './values.ts';
 
 /** A formula counts as decaying geometrically if it falls by more than this factor between these two horizons. */
 const FAR_HORIZONS = [200, 400];

@@ -4,15 +4,15 @@
  * its `?`.
  */
 
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { numeralValue, soleSymbol } from '../../language/ir/formula.js';
-import { unknownIn } from '../../language/ir/solve.js';
-import { UNCONFIRMED_RAY } from '../../numerics/sdp/solve.js';
-import { InapplicableClaim } from '../pep/query/claimSides.js';
-import type { Symbols } from '../pep/query/symbols.js';
-import { answer, type SolvingWatch, type WorstCase } from '../pep/worstCase.js';
-import { cached, type ResultCache } from './cache.js';
-import type { Question } from './query.js';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { numeralValue, soleSymbol } from '../../language/ir/formula.ts';
+import { unknownIn } from '../../language/ir/solve.ts';
+import { UNCONFIRMED_RAY } from '../../numerics/sdp/solve.ts';
+import { InapplicableClaim } from '../pep/query/claimSides.ts';
+import type { Symbols } from '../pep/query/symbols.ts';
+import { answer, type SolvingWatch, type WorstCase } from '../pep/worstCase.ts';
+import { cached, type ResultCache } from './cache.ts';
+import type { Question } from './query.ts';
 
 /** The smallest sufficient value of the `?` at one point and horizon. */
 export interface Observation {
@@ -83,14 +83,23 @@ export class CachedValues implements ValueSource {
   private readonly firstTooLarge = new Map<string, number>();
   failure: MissingValue | undefined;
   unbounded = 0;
+  private readonly question: Question;
+  private readonly cache: ResultCache;
+  private readonly solve: (question: Question, point: Symbols, k: number) => Observation | MissingValue;
+  readonly mostSteps?: number;
 
   /** @param solve - Returns a value, or the reason why there is none. */
   constructor(
-    private readonly question: Question,
-    private readonly cache: ResultCache,
-    private readonly solve: (question: Question, point: Symbols, k: number) => Observation | MissingValue,
-    readonly mostSteps?: number,
-  ) {}
+    question: Question,
+    cache: ResultCache,
+    solve: (question: Question, point: Symbols, k: number) => Observation | MissingValue,
+    mostSteps?: number,
+  ) {
+    this.question = question;
+    this.cache = cache;
+    this.solve = solve;
+    this.mostSteps = mostSteps;
+  }
 
   get isAboutFirstIteration(): boolean {
     const { when } = this.question.underTest.theorem.claims[this.question.claim];

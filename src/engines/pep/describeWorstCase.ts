@@ -1,14 +1,14 @@
 /** Turns solved performance estimation problems (PEPs) into the records and sentences of a verdict. */
 
-import { steps } from '../../common/layout.js';
-import { inUserSymbols } from '../../language/print/notation.js';
-import { isOfFamily } from '../../model/simulation/setup/hypotheses.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { derivedValues, statedValues } from '../../model/simulation/text/describe.js';
-import type { Suspicion } from '../testing/stages/worstCaseStage.js';
-import type { ExactRecord } from '../testing/verdict/verdict.js';
-import type { BoxSearch } from './parameterBox.js';
-import type { SolvedWorstCase, WorstCase } from './worstCase.js';
+import { steps } from '../../common/layout.ts';
+import { inUserSymbols } from '../../language/print/notation.ts';
+import { isOfFamily } from '../../model/simulation/setup/hypotheses.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { derivedValues, statedValues } from '../../model/simulation/text/describe.ts';
+import type { Suspicion } from '../testing/stages/worstCaseStage.ts';
+import type { ExactRecord } from '../testing/verdict/verdict.ts';
+import type { BoxSearch } from './parameterBox.ts';
+import type { SolvedWorstCase, WorstCase } from './worstCase.ts';
 
 /**
  * Whether the PEP maximizes left - right plus an arbitrary offset, so that its value and bound are not the sides of the

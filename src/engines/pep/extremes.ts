@@ -1,13 +1,13 @@
 /** Evaluates claims about the worst case itself, such as `min[c] sup[gap] <= ...`. */
 
-import { UnsupportedError } from '../../common/errors.js';
-import { NOW } from '../../language/ir/build.js';
-import { evaluate, operation, symbolic } from '../../language/ir/formula.js';
-import type { WorstCaseClaim } from '../../model/definitions/claim.js';
-import type { Level } from '../../model/simulation/effort.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { minimize } from './minimize.js';
-import { type WorstCase, worstCase } from './worstCase.js';
+import { UnsupportedError } from '../../common/errors.ts';
+import { NOW } from '../../language/ir/build.ts';
+import { evaluate, operation, symbolic } from '../../language/ir/formula.ts';
+import type { WorstCaseClaim } from '../../model/definitions/claim.ts';
+import type { Level } from '../../model/simulation/effort.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { minimize } from './minimize.ts';
+import { type WorstCase, worstCase } from './worstCase.ts';
 
 /** The horizons at which worst cases are computed, clamped to the theorem's range. */
 const HORIZONS: Readonly<Record<Level, readonly number[]>> = { default: [4], full: [4, 9], deep: [4, 9, 20] };

@@ -25,37 +25,37 @@
  * In the inner products it is linear, and every positive semidefinite matrix is a Gram matrix in some dimension.
  */
 
-import { append } from '../../common/arrays.js';
-import { UnsupportedError } from '../../common/errors.js';
-import type { Method } from '../../model/definitions/method.js';
-import type { Oracle } from '../../model/problems/oracle.js';
-import type { Problem } from '../../model/problems/problem.js';
-import { trajectory } from '../../model/simulation/run/trajectory.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { linearMethod } from '../identification/linearMethod.js';
-import type { Condition } from './classes/functionClass.js';
-import { expectFeasibleQueries } from './functions/feasibleQueries.js';
-import { allFunctions, dropUnusedPoints, type Functions } from './functions/functions.js';
-import { functionsOf } from './functions/functionsOf.js';
-import { type Balanced, minimize, settle, varianceAtMinimizer } from './functions/minimum.js';
-import { pinnedValues } from './functions/pinnedValues.js';
-import { SUM_RELAXATION, sumConditions } from './functions/sumConditions.js';
-import type { UnknownFunction } from './functions/unknownFunction.js';
-import { COMPARATOR } from './functions/unknownLosses.js';
-import { gramField } from './gram/affine.js';
-import { type GramOracle, gramOracle } from './gram/gramOracle.js';
-import { type GramProgram, gramProgram } from './gram/gramProgram.js';
-import { type GramSpace, gramSpace } from './gram/gramSpace.js';
-import type { GramVector } from './gram/gramVector.js';
-import { type AffineProgram, compared, divided } from './gram/homogeneous.js';
-import { expectFew, withinMemory } from './gram/memory.js';
-import { tiltable } from './gram/tilt.js';
-import type { Run } from './query/claimSides.js';
-import { expectBoundedByMoments, type Goal, goalOf } from './query/goal.js';
-import { expectNoOffset, withOffset } from './query/offset.js';
-import { type ReadQuestion, readQuestion, type WorstCaseQuery } from './query/query.js';
-import { startConditions, startOf } from './query/starts.js';
-import type { Symbols } from './query/symbols.js';
+import { append } from '../../common/arrays.ts';
+import { UnsupportedError } from '../../common/errors.ts';
+import type { Method } from '../../model/definitions/method.ts';
+import type { Oracle } from '../../model/problems/oracle.ts';
+import type { Problem } from '../../model/problems/problem.ts';
+import { trajectory } from '../../model/simulation/run/trajectory.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { linearMethod } from '../identification/linearMethod.ts';
+import type { Condition } from './classes/functionClass.ts';
+import { expectFeasibleQueries } from './functions/feasibleQueries.ts';
+import { allFunctions, dropUnusedPoints, type Functions } from './functions/functions.ts';
+import { functionsOf } from './functions/functionsOf.ts';
+import { type Balanced, minimize, settle, varianceAtMinimizer } from './functions/minimum.ts';
+import { pinnedValues } from './functions/pinnedValues.ts';
+import { SUM_RELAXATION, sumConditions } from './functions/sumConditions.ts';
+import type { UnknownFunction } from './functions/unknownFunction.ts';
+import { COMPARATOR } from './functions/unknownLosses.ts';
+import { gramField } from './gram/affine.ts';
+import { type GramOracle, gramOracle } from './gram/gramOracle.ts';
+import { type GramProgram, gramProgram } from './gram/gramProgram.ts';
+import { type GramSpace, gramSpace } from './gram/gramSpace.ts';
+import type { GramVector } from './gram/gramVector.ts';
+import { type AffineProgram, compared, divided } from './gram/homogeneous.ts';
+import { expectFew, withinMemory } from './gram/memory.ts';
+import { tiltable } from './gram/tilt.ts';
+import type { Run } from './query/claimSides.ts';
+import { expectBoundedByMoments, type Goal, goalOf } from './query/goal.ts';
+import { expectNoOffset, withOffset } from './query/offset.ts';
+import { type ReadQuestion, readQuestion, type WorstCaseQuery } from './query/query.ts';
+import { startConditions, startOf } from './query/starts.ts';
+import type { Symbols } from './query/symbols.ts';
 
 /** Wraps the symbolic oracle, in order to observe a run. It receives the space, the oracle and the initial point. */
 export type Listener = (space: GramSpace, oracle: GramOracle, start: GramVector, functions: Functions) => Oracle;

@@ -1,19 +1,19 @@
 /** Minimizes the worst case over one constant parameter. */
 
-import { minOf } from '../../common/arrays.js';
-import { InstanceError, UnsupportedError } from '../../common/errors.js';
-import { didYouMean } from '../../common/suggestions.js';
-import { freeSymbols } from '../../language/ir/formula.js';
-import type { ParameterRule } from '../../model/definitions/theorem.js';
-import { determinedParameters } from '../../model/simulation/cases/bindParameters.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { parameterText } from '../../model/simulation/text/describe.js';
-import { goldenSection } from '../../numerics/goldenSection.js';
-import { pow } from '../../numerics/pow.js';
-import { pose } from './formulate.js';
-import type { WorstCaseQuery } from './query/query.js';
-import { type Symbols, valueIn } from './query/symbols.js';
-import { type SolvingWatch, type WorstCase, worstCase } from './worstCase.js';
+import { minOf } from '../../common/arrays.ts';
+import { InstanceError, UnsupportedError } from '../../common/errors.ts';
+import { didYouMean } from '../../common/suggestions.ts';
+import { freeSymbols } from '../../language/ir/formula.ts';
+import type { ParameterRule } from '../../model/definitions/theorem.ts';
+import { determinedParameters } from '../../model/simulation/cases/bindParameters.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { parameterText } from '../../model/simulation/text/describe.ts';
+import { goldenSection } from '../../numerics/goldenSection.ts';
+import { pow } from '../../numerics/pow.ts';
+import { pose } from './formulate.ts';
+import type { WorstCaseQuery } from './query/query.ts';
+import { type Symbols, valueIn } from './query/symbols.ts';
+import { type SolvingWatch, type WorstCase, worstCase } from './worstCase.ts';
 
 /** The value of a parameter that minimizes the worst case at one horizon. */
 export interface Minimized {

@@ -7,12 +7,12 @@
  * sequence of worst cases for one draw at doubling horizons.
  */
 
-import { claimedHorizons } from '../../model/simulation/setup/hypotheses.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../numerics/pow.js';
-import { readClaim } from './query/readClaim.js';
-import { DRAWS, type Draw } from './query/symbols.js';
-import type { SolvedWorstCase } from './worstCase.js';
+import { claimedHorizons } from '../../model/simulation/setup/hypotheses.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../numerics/pow.ts';
+import { readClaim } from './query/readClaim.ts';
+import { DRAWS, type Draw } from './query/symbols.ts';
+import type { SolvedWorstCase } from './worstCase.ts';
 
 /** A solved PEP, with the choice of symbols that led to it. */
 export interface BoxPoint {

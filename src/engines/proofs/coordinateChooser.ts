@@ -3,10 +3,10 @@
  * eta > 0, the hypothesis L*eta <= 1 is solved for eta by the substitution eta = v/L with 0 < v <= 1.
  */
 
-import { findQuotient } from '../../numerics/exact/factoring.js';
-import * as P from '../../numerics/exact/polynomial.js';
-import { coordinate, coordinatesOf, type Fraction, negate, ONE, polynomial, type Sign } from './checker/field.js';
-import { type Change, type Chooser, intervalOfSign, type Region } from './checker/region.js';
+import { findQuotient } from '../../numerics/exact/factoring.ts';
+import * as P from '../../numerics/exact/polynomial.ts';
+import { coordinate, coordinatesOf, type Fraction, negate, ONE, polynomial, type Sign } from './checker/field.ts';
+import { type Change, type Chooser, intervalOfSign, type Region } from './checker/region.ts';
 
 /** A change with the name of its formula, by which it is inverted and proved in Lean. */
 export interface NamedChange extends Change {
@@ -45,12 +45,14 @@ export class CoordinateChooser implements Chooser {
   removesRoots = true;
   /** For each coordinate, the symbol that has created it. */
   private readonly symbols: string[] = [];
+  private readonly region: Region;
+  private readonly announce?: (change: NamedChange) => void;
 
   /** @param announce - Called before a change is made. */
-  constructor(
-    private readonly region: Region,
-    private readonly announce?: (change: NamedChange) => void,
-  ) {}
+  constructor(region: Region, announce?: (change: NamedChange) => void) {
+    this.region = region;
+    this.announce = announce;
+  }
 
   restriction(a: Fraction, sign: Sign | 'zero'): NamedChange | undefined {
     return this.announced(this.select(this.restrictions(a, sign))?.change);

@@ -1,9 +1,9 @@
 /** Creates an obligation together with the formulas of its coordinates. */
 
-import { Obligation, type Setting, type Stage } from './checker/obligation.js';
-import { EmptyRegion } from './checker/region.js';
-import { CoordinateNames } from './notation.js';
-import { type Observer, parametrize } from './parametrization.js';
+import { Obligation, type Setting, type Stage } from './checker/obligation.ts';
+import { EmptyRegion } from './checker/region.ts';
+import { CoordinateNames } from './notation.ts';
+import { type Observer, parametrize } from './parametrization.ts';
 
 /** An obligation whose coordinates can be printed. */
 export interface NamedObligation {

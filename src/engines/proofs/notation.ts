@@ -1,12 +1,12 @@
 /** Writes functions of a region's coordinates as formulas in the symbols of the theorem. */
 
-import { minOf } from '../../common/arrays.js';
-import { COUNTER, HORIZON, NOW, reference } from '../../language/ir/build.js';
-import type { Expr, Notation } from '../../language/ir/nodes.js';
-import * as IR from '../../language/ir/traverse.js';
-import { TextPrinter } from '../../language/print/text.js';
-import { factorize, findQuotient, greatestCommonDivisor } from '../../numerics/exact/factoring.js';
-import * as P from '../../numerics/exact/polynomial.js';
+import { minOf } from '../../common/arrays.ts';
+import { COUNTER, HORIZON, NOW, reference } from '../../language/ir/build.ts';
+import type { Expr, Notation } from '../../language/ir/nodes.ts';
+import * as IR from '../../language/ir/traverse.ts';
+import { TextPrinter } from '../../language/print/text.ts';
+import { factorize, findQuotient, greatestCommonDivisor } from '../../numerics/exact/factoring.ts';
+import * as P from '../../numerics/exact/polynomial.ts';
 import {
   coordinate,
   coordinatesOf,
@@ -20,14 +20,14 @@ import {
   polynomial,
   reject,
   ZERO,
-} from './checker/field.js';
-import { keyOfTerms } from './checker/history.js';
-import { ROUND } from './checker/loops.js';
-import { parseIn, type Setting, STEP_SIZE } from './checker/obligation.js';
-import type { Region } from './checker/region.js';
-import { canonicalKey, type ProofStatement } from './checker/statement.js';
-import type { NamedChange } from './coordinateChooser.js';
-import { unlessCheckerRejects } from './rejections.js';
+} from './checker/field.ts';
+import { keyOfTerms } from './checker/history.ts';
+import { ROUND } from './checker/loops.ts';
+import { parseIn, type Setting, STEP_SIZE } from './checker/obligation.ts';
+import type { Region } from './checker/region.ts';
+import { canonicalKey, type ProofStatement } from './checker/statement.ts';
+import type { NamedChange } from './coordinateChooser.ts';
+import { unlessCheckerRejects } from './rejections.ts';
 
 /** Puts parentheses around a formula unless it is a name or a number. */
 export const grouped = (text: string): string => (/^[\p{L}\d_']+$/u.test(text) ? text : `(${text})`);
@@ -161,11 +161,12 @@ export class CoordinateNames {
   readonly longRoots = new Map<string, string>();
   private readonly notation: Notation;
   private readonly statement: ProofStatement;
+  private readonly region: Region;
+  private readonly setting: Setting;
 
-  constructor(
-    private readonly region: Region,
-    private readonly setting: Setting,
-  ) {
+  constructor(region: Region, setting: Setting) {
+    this.region = region;
+    this.setting = setting;
     this.statement = setting.statement;
     this.notation = setting.statement.rule.notation;
   }

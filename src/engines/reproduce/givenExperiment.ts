@@ -2,16 +2,16 @@
  * Joins the runs that were planned on a given problem into an experiment, which is then run and fitted like any other.
  */
 
-import { soleSymbol, symbolic } from '../../language/ir/formula.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import type { LoadedTheorem } from '../../model/simulation/setup/registry.js';
-import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { explainContradictions, findContradictions } from './curves/contradictions.js';
-import { type PlannedJob, resolutionOf, whyInconclusive } from './curves/runCurves.js';
-import { RunMonitor } from './curves/sampleRuns.js';
-import { evaluateValues } from './curves/standaloneMethod.js';
-import { type Case, type Experiment, type GivenExperiment, NO_BOUND } from './experiment/experiment.js';
-import { findAblation } from './plan/declaredExperiment.js';
+import { soleSymbol, symbolic } from '../../language/ir/formula.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
+import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { explainContradictions, findContradictions } from './curves/contradictions.ts';
+import { type PlannedJob, resolutionOf, whyInconclusive } from './curves/runCurves.ts';
+import { RunMonitor } from './curves/sampleRuns.ts';
+import { evaluateValues } from './curves/standaloneMethod.ts';
+import { type Case, type Experiment, type GivenExperiment, NO_BOUND } from './experiment/experiment.ts';
+import { findAblation } from './plan/declaredExperiment.ts';
 
 export interface ChangedExperiment extends GivenExperiment {
   /** The plan of the last point. */

@@ -15,7 +15,7 @@
  * An ablation or a lower bound is always judged by `judgeDeclared`, since its sweep must run as it is written.
  */
 
-import { WORK_PER_SECOND } from '../../common/work.js';
+import { WORK_PER_SECOND } from '../../common/work.ts';
 import {
   DEFAULT_RUNS,
   type DeclaredExperiment,
@@ -28,10 +28,10 @@ import {
   NoExperiment,
   type PlannedExperiment,
   showsLinearRate,
-} from './experiment/experiment.js';
-import { attainsRate, type Judgment, joinNotes } from './experiment/judgment.js';
-import { hasDiverged, meanInterval, type Point, SLOPE_TOLERANCE } from './experiment/statistics.js';
-import { type BoundComparison, compareWithBound, findConfirmedExcess, runUntilDecided } from './rate/excess.js';
+} from './experiment/experiment.ts';
+import { attainsRate, type Judgment, joinNotes } from './experiment/judgment.ts';
+import { hasDiverged, meanInterval, type Point, SLOPE_TOLERANCE } from './experiment/statistics.ts';
+import { type BoundComparison, compareWithBound, findConfirmedExcess, runUntilDecided } from './rate/excess.ts';
 import {
   compareAuditedSlopes,
   compareSlopes,
@@ -42,8 +42,8 @@ import {
   slopeDeficit,
   toleranceOf,
   whyNoRate,
-} from './rate/slopes.js';
-import { initialValue, runSweep, type Sweep, type SweepOptions } from './record/sweep.js';
+} from './rate/slopes.ts';
+import { initialValue, runSweep, type Sweep, type SweepOptions } from './record/sweep.ts';
 
 export interface RateOptions extends Omit<SweepOptions, 'runs'> {
   /** Default: as declared, or else 4, and four times as many if the slope is then too uncertain. */

@@ -1,21 +1,21 @@
 /** Runs an observation: an experiment whose own code measures the curves, for example on a trained network. */
 
-import { DefinitionError } from '../../common/errors.js';
-import { evaluate, leavesOf, valueKey } from '../../language/ir/formula.js';
-import { formulaText } from '../../language/print/formula.js';
-import type { ObservationContext } from '../../model/reader/fields/experimentSpec.js';
-import { FLOAT_SLACK } from '../../model/simulation/tolerances.js';
-import { sharedArena } from '../../numerics/arena.js';
-import { type Stream, seededStreams } from '../../numerics/random.js';
-import { type Experiment, NoExperiment } from './experiment/experiment.js';
-import { finitePrefix, MEAN, meanInterval, type Sample, type Statistic, summarize } from './experiment/statistics.js';
-import type { LabeledData } from './problem/classifiers.js';
-import type { Tunings } from './rate/controls.js';
-import { compareWithBound, runUntilDecided } from './rate/excess.js';
-import { testSeparation } from './rate/separation.js';
-import { fitSlope, fittedPoints } from './rate/slopes.js';
-import type { SweepOptions } from './record/sweep.js';
-import { controlOf, finitePoint, labelsOf, type Measurement, NOT_MEASURED, slopeOf } from './result/reproduction.js';
+import { DefinitionError } from '../../common/errors.ts';
+import { evaluate, leavesOf, valueKey } from '../../language/ir/formula.ts';
+import { formulaText } from '../../language/print/formula.ts';
+import type { ObservationContext } from '../../model/reader/fields/experimentSpec.ts';
+import { FLOAT_SLACK } from '../../model/simulation/tolerances.ts';
+import { sharedArena } from '../../numerics/arena.ts';
+import { type Stream, seededStreams } from '../../numerics/random.ts';
+import { type Experiment, NoExperiment } from './experiment/experiment.ts';
+import { finitePrefix, MEAN, meanInterval, type Sample, type Statistic, summarize } from './experiment/statistics.ts';
+import type { LabeledData } from './problem/classifiers.ts';
+import type { Tunings } from './rate/controls.ts';
+import { compareWithBound, runUntilDecided } from './rate/excess.ts';
+import { testSeparation } from './rate/separation.ts';
+import { fitSlope, fittedPoints } from './rate/slopes.ts';
+import type { SweepOptions } from './record/sweep.ts';
+import { controlOf, finitePoint, labelsOf, type Measurement, NOT_MEASURED, slopeOf } from './result/reproduction.ts';
 
 interface ObservationOptions extends SweepOptions {
   readonly tunings: Tunings;

@@ -5,14 +5,14 @@
  * right side calls the function. Trial calls show which symbols it reads. Its source text is never read.
  */
 
-import { maxOf } from '../../common/arrays.js';
-import { DefinitionError, formatValue } from '../../common/errors.js';
-import { countWork } from '../../common/work.js';
-import type { Known, MeasureText, SymbolsIn } from '../../language/check/knownNames.js';
-import type { BoundCode } from '../../language/ir/nodes.js';
-import { BOUND_FUNCTION_EXAMPLE } from '../../model/reader/fields/functionAsFormula.js';
-import type { AssumptionText } from '../../model/reader/fields/theoremSpec.js';
-import { findSymbols } from './findSymbols.js';
+import { maxOf } from '../../common/arrays.ts';
+import { DefinitionError, formatValue } from '../../common/errors.ts';
+import { countWork } from '../../common/work.ts';
+import type { Known, MeasureText, SymbolsIn } from '../../language/check/knownNames.ts';
+import type { BoundCode } from '../../language/ir/nodes.ts';
+import { BOUND_FUNCTION_EXAMPLE } from '../../model/reader/fields/functionAsFormula.ts';
+import type { AssumptionText } from '../../model/reader/fields/theoremSpec.ts';
+import { findSymbols } from './findSymbols.ts';
 
 /**
  * An upper bound on a measure after `k` >= 1 iterations, or Infinity where nothing is claimed. It receives the

@@ -1,9 +1,9 @@
 /** Calls the user's solver, and stops it if it keeps asking its oracles without producing an iterate. */
 
-import { BoundlabError, DefinitionError, formatValue } from '../../common/errors.js';
-import { formatCount, formatNumber, formatValues } from '../../common/layout.js';
-import { MATRIX_PROBLEMS } from '../../model/problems/oracles/matrixShapes.js';
-import type { Iterates, Solver, SolverProblem } from './solver.js';
+import { BoundlabError, DefinitionError, formatValue } from '../../common/errors.ts';
+import { formatCount, formatNumber, formatValues } from '../../common/layout.ts';
+import { MATRIX_PROBLEMS } from '../../model/problems/oracles/matrixShapes.ts';
+import type { Iterates, Solver, SolverProblem } from './solver.ts';
 
 /**
  * The calls of the oracles that a solver may make before its next iterate. One that returns its iterates at the end

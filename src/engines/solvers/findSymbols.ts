@@ -1,7 +1,7 @@
 /** Finds out which symbols the user's function reads, by calling it with typical values. */
 
-import { DefinitionError } from '../../common/errors.js';
-import { typicalValue } from '../../language/ir/boundCode.js';
+import { DefinitionError } from '../../common/errors.ts';
+import { typicalValue } from '../../language/ir/boundCode.ts';
 
 interface Trial {
   /** The symbols that get no value. */

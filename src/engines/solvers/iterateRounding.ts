@@ -1,10 +1,10 @@
 /** Allows for the number format in which a user's solver has computed its iterates. */
 
-import type { Problem } from '../../model/problems/problem.js';
-import { EXTERNAL_ULPS, FLOAT32_SPACING } from '../../model/simulation/tolerances.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import { formatOf } from '../external/floatPrecision.js';
-import { oraclesOf } from './plainOracles.js';
+import type { Problem } from '../../model/problems/problem.ts';
+import { EXTERNAL_ULPS, FLOAT32_SPACING } from '../../model/simulation/tolerances.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import { formatOf } from '../external/floatPrecision.ts';
+import { oraclesOf } from './plainOracles.ts';
 
 type Point = readonly number[];
 

@@ -1,12 +1,12 @@
 /** Reads the iterates of a run, for the report of a failure. */
 
-import type { Measure } from '../../model/definitions/measure.js';
-import { effortOf } from '../../model/simulation/effort.js';
-import { ROW_STATE, ROW_STATES } from '../../model/simulation/run/rowStates.js';
-import { TestRunner } from '../../model/simulation/run/testRunner.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { floatField, floatsOf } from '../../numerics/spaces/float64.js';
+import type { Measure } from '../../model/definitions/measure.ts';
+import { effortOf } from '../../model/simulation/effort.ts';
+import { ROW_STATE, ROW_STATES } from '../../model/simulation/run/rowStates.ts';
+import { TestRunner } from '../../model/simulation/run/testRunner.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { floatField, floatsOf } from '../../numerics/spaces/float64.ts';
 
 /**
  * Returns some iterates of a theorem's method, in the run that a check with this seed has under this number. An iterate

@@ -1,10 +1,10 @@
 /** The hints of `toMeetBound` with a bound function, whose only way to declare a symbol is the option `parameters`. */
 
-import { DefinitionError } from '../../common/errors.js';
-import { UNDEFINED_SYMBOL_HINT } from '../../language/check/references.js';
-import { advisesWhere, withoutWhere } from '../../model/reader/fields/withoutWhere.js';
-import type { GivenValues } from '../../model/simulation/cases/givenValues.js';
-import { MissingSymbolError } from './userSolver.js';
+import { DefinitionError } from '../../common/errors.ts';
+import { UNDEFINED_SYMBOL_HINT } from '../../language/check/references.ts';
+import { advisesWhere, withoutWhere } from '../../model/reader/fields/withoutWhere.ts';
+import type { GivenValues } from '../../model/simulation/cases/givenValues.ts';
+import { MissingSymbolError } from './userSolver.ts';
 
 const declaration = (name: string): string =>
   `If ${name} is a parameter, give its range or formula, as in { parameters: { ${name}: '(0, 1]' } }.`;

@@ -1,11 +1,11 @@
 /** The oracles of a problem as functions of plain arrays, which is how a user's code calls them. */
 
-import { MissingOracleError } from '../../common/errors.js';
-import type { Problem } from '../../model/problems/problem.js';
-import { hessianTimes } from '../../model/simulation/dense/hessian.js';
-import { plainKernels } from '../../numerics/kernels.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import { expectDimension } from '../reproduce/problem/penalty.js';
+import { MissingOracleError } from '../../common/errors.ts';
+import type { Problem } from '../../model/problems/problem.ts';
+import { hessianTimes } from '../../model/simulation/dense/hessian.ts';
+import { plainKernels } from '../../numerics/kernels.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import { expectDimension } from '../reproduce/problem/penalty.ts';
 
 /**
  * The oracles of a problem that minimizes f + h. A vector has `dimension` entries and is not modified. @experimental

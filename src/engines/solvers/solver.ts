@@ -1,8 +1,8 @@
 /** The type of the user's solver. */
 
-import type { SymbolsIn } from '../../language/check/knownNames.js';
-import type { AssumptionText } from '../../model/reader/fields/theoremSpec.js';
-import type { Oracles } from './plainOracles.js';
+import type { SymbolsIn } from '../../language/check/knownNames.ts';
+import type { AssumptionText } from '../../model/reader/fields/theoremSpec.ts';
+import type { Oracles } from './plainOracles.ts';
 
 type Values = Readonly<Record<string, number>>;
 

@@ -1,11 +1,11 @@
 /** Runs a solver without a problem, so that its steps can be identified. */
 
-import { UnsupportedError } from '../../common/errors.js';
-import { countWork } from '../../common/work.js';
-import type { BlackBox } from '../../model/definitions/methodContext.js';
-import type { Solver } from './solver.js';
-import { WORK_PER_CALL } from './solverOracles.js';
-import { bindSolver, solverSymbols } from './userSolver.js';
+import { UnsupportedError } from '../../common/errors.ts';
+import { countWork } from '../../common/work.ts';
+import type { BlackBox } from '../../model/definitions/methodContext.ts';
+import type { Solver } from './solver.ts';
+import { WORK_PER_CALL } from './solverOracles.ts';
+import { bindSolver, solverSymbols } from './userSolver.ts';
 
 function refuse(name: string): never {
   throw new UnsupportedError(`the solver uses ${name}, which a worst case leaves open`);

@@ -1,13 +1,13 @@
 /** Finds out how a solver reports its iterates, from a few short runs on a quadratic. */
 
-import { DefinitionError } from '../../common/errors.js';
-import { formatCount, plural } from '../../common/layout.js';
-import { withoutCounting } from '../../common/work.js';
-import { FLOAT32_SPACING } from '../../model/simulation/tolerances.js';
-import { callSolver, isLazy } from './callSolver.js';
-import { iterateSpacing } from './iterateRounding.js';
-import type { Solver } from './solver.js';
-import { areEqual, copyIterates, entriesOf, hasStart, rejectShape, SymbolReader } from './userSolver.js';
+import { DefinitionError } from '../../common/errors.ts';
+import { formatCount, plural } from '../../common/layout.ts';
+import { withoutCounting } from '../../common/work.ts';
+import { FLOAT32_SPACING } from '../../model/simulation/tolerances.ts';
+import { callSolver, isLazy } from './callSolver.ts';
+import { iterateSpacing } from './iterateRounding.ts';
+import type { Solver } from './solver.ts';
+import { areEqual, copyIterates, entriesOf, hasStart, rejectShape, SymbolReader } from './userSolver.ts';
 
 export interface SolverForm {
   readonly returns: 'generator' | 'list' | 'last iterate';

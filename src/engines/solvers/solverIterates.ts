@@ -11,13 +11,13 @@
  * An excess is always confirmed with the point that the solver returns.
  */
 
-import { UnsupportedError } from '../../common/errors.js';
-import type { MethodContext } from '../../model/definitions/methodContext.js';
-import { expectDimension } from '../reproduce/problem/penalty.js';
-import type { Iterates } from './solver.js';
-import type { SolverForm } from './solverForm.js';
-import type { SolverOracles } from './solverOracles.js';
-import { areEqual, copyIterates, entriesOf, padIterates } from './userSolver.js';
+import { UnsupportedError } from '../../common/errors.ts';
+import type { MethodContext } from '../../model/definitions/methodContext.ts';
+import { expectDimension } from '../reproduce/problem/penalty.ts';
+import type { Iterates } from './solver.ts';
+import type { SolverForm } from './solverForm.ts';
+import type { SolverOracles } from './solverOracles.ts';
+import { areEqual, copyIterates, entriesOf, padIterates } from './userSolver.ts';
 
 type Point = readonly number[];
 

@@ -1,14 +1,14 @@
 /** Presents the oracles of a run to a solver, as functions of plain arrays. */
 
-import { countWork, WORK_PER_SECOND } from '../../common/work.js';
-import type { MethodContext } from '../../model/definitions/methodContext.js';
-import type { Oracle } from '../../model/problems/oracle.js';
-import { type Stream, watchedStreams } from '../../numerics/random.js';
-import { floatField, floatsOf } from '../../numerics/spaces/float64.js';
-import type { Vector } from '../../numerics/spaces/space.js';
-import { expectDimension } from '../reproduce/problem/penalty.js';
-import { oraclesOf } from './plainOracles.js';
-import { areEqual, entriesOf } from './userSolver.js';
+import { countWork, WORK_PER_SECOND } from '../../common/work.ts';
+import type { MethodContext } from '../../model/definitions/methodContext.ts';
+import type { Oracle } from '../../model/problems/oracle.ts';
+import { type Stream, watchedStreams } from '../../numerics/random.ts';
+import { floatField, floatsOf } from '../../numerics/spaces/float64.ts';
+import type { Vector } from '../../numerics/spaces/space.ts';
+import { expectDimension } from '../reproduce/problem/penalty.ts';
+import { oraclesOf } from './plainOracles.ts';
+import { areEqual, entriesOf } from './userSolver.ts';
 
 type Point = ArrayLike<number>;
 
@@ -33,8 +33,10 @@ export class SolverOracles {
   private readonly out: Vector;
   private readonly samples: { readonly x: readonly number[]; readonly gradient: readonly number[] }[] = [];
   private interruption?: { readonly error: unknown };
+  private readonly context: MethodContext;
 
-  constructor(private readonly context: MethodContext) {
+  constructor(context: MethodContext) {
+    this.context = context;
     this.concrete = context.concrete!;
     this.stream = watchedStreams(context.streams, () => (this.isRandom = true)).of('sample');
     this.point = context.space.zeros();

@@ -1,14 +1,14 @@
 /** The arguments of the user's solver, and the validation of its results. */
 
-import { DefinitionError, type ErrorFacts, formatValue, InstanceError } from '../../common/errors.js';
-import { ownValue } from '../../common/records.js';
-import { shownShapes } from '../../model/problems/oracles/matrixShapes.js';
-import type { Problem } from '../../model/problems/problem.js';
-import { unlessRejected } from '../reproduce/experiment/experiment.js';
-import { expectDimension } from '../reproduce/problem/penalty.js';
-import { callSolver, isLazy } from './callSolver.js';
-import type { Oracles } from './plainOracles.js';
-import type { Iterates, Solver, SolverFunctions } from './solver.js';
+import { DefinitionError, type ErrorFacts, formatValue, InstanceError } from '../../common/errors.ts';
+import { ownValue } from '../../common/records.ts';
+import { shownShapes } from '../../model/problems/oracles/matrixShapes.ts';
+import type { Problem } from '../../model/problems/problem.ts';
+import { unlessRejected } from '../reproduce/experiment/experiment.ts';
+import { expectDimension } from '../reproduce/problem/penalty.ts';
+import { callSolver, isLazy } from './callSolver.ts';
+import type { Oracles } from './plainOracles.ts';
+import type { Iterates, Solver, SolverFunctions } from './solver.ts';
 
 /** The default of `stopsAt`, as in SciPy. */
 const STOPS_AT = 1e-5;
@@ -137,12 +137,11 @@ export function solverSymbols(scope: object, parameters: Readonly<Record<string,
 export class SymbolReader {
   readonly symbols: object;
   private readonly missing = new Set<string>();
+  private readonly known: object;
 
   /** @param read - Receives the name of each symbol that is read. */
-  constructor(
-    private readonly known: object,
-    read?: Set<string>,
-  ) {
+  constructor(known: object, read?: Set<string>) {
+    this.known = known;
     const get = (target: object, name: string | symbol): unknown => {
       if (typeof name === 'string' && name !== 'toJSON') (name in target ? read : this.missing)?.add(name);
       return Reflect.get(target, name);
@@ -172,10 +171,10 @@ export class SymbolReader {
 
 /** A solver has read a symbol that its problem does not have. */
 export class MissingSymbolError extends DefinitionError {
-  constructor(
-    readonly symbol: string,
-    facts: ErrorFacts,
-  ) {
+  readonly symbol: string;
+
+  constructor(symbol: string, facts: ErrorFacts) {
     super(facts);
+    this.symbol = symbol;
   }
 }

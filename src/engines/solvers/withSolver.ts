@@ -1,17 +1,17 @@
 /** Puts a solver in the place of a theorem's method. */
 
-import { DefinitionError } from '../../common/errors.js';
-import { references } from '../../language/ir/traverse.js';
-import { type Claim, isQualitativeLimit } from '../../model/definitions/claim.js';
-import type { Measure } from '../../model/definitions/measure.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { stepTaken } from '../../model/library/measures/stepTaken.js';
-import { codePart } from '../../model/reader/parts/method.js';
-import { claimFormulas } from '../../model/simulation/setup/theoremUnderTest.js';
-import { claimStatement } from '../../model/simulation/text/describe.js';
-import type { Solver } from './solver.js';
-import { withParameters } from './solverMethod.js';
-import { measuresIn } from './withheldIterates.js';
+import { DefinitionError } from '../../common/errors.ts';
+import { references } from '../../language/ir/traverse.ts';
+import { type Claim, isQualitativeLimit } from '../../model/definitions/claim.ts';
+import type { Measure } from '../../model/definitions/measure.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { stepTaken } from '../../model/library/measures/stepTaken.ts';
+import { codePart } from '../../model/reader/parts/method.ts';
+import { claimFormulas } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { claimStatement } from '../../model/simulation/text/describe.ts';
+import type { Solver } from './solver.ts';
+import { withParameters } from './solverMethod.ts';
+import { measuresIn } from './withheldIterates.ts';
 
 /** Tests whether a measure reads a variable of the method other than the one iterate, such as a momentum. */
 const readsState = (measure: Measure): boolean =>

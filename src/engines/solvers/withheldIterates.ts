@@ -3,11 +3,11 @@
  * such as the optimality gap. In place of each withheld iterate, it is given a vector that throws when it is read.
  */
 
-import { freeSymbols, keysOfMeasure } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import type { Measure } from '../../model/definitions/measure.js';
-import type { Observer, RunView } from '../../model/definitions/methodContext.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
+import { freeSymbols, keysOfMeasure } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import type { Measure } from '../../model/definitions/measure.ts';
+import type { Observer, RunView } from '../../model/definitions/methodContext.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
 
 /** Thrown when a measure reads a value that is withheld. */
 export class Withheld extends Error {}

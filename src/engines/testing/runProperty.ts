@@ -1,9 +1,9 @@
 /** Runs a predicate on test cases, and shrinks the first on which it is false. */
 
-import { isOutOfWork } from '../../common/work.js';
-import { TestCaseArbitrary } from '../../model/simulation/cases/generateTestCase.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
+import { isOutOfWork } from '../../common/work.ts';
+import { TestCaseArbitrary } from '../../model/simulation/cases/generateTestCase.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 
 /**
  * Tests a predicate on each test case until it is false, and then on simpler and simpler ones.

@@ -5,18 +5,18 @@
  * near ties are then repeated in high precision.
  */
 
-import { UnsupportedError } from '../../common/errors.js';
-import { isOutOfWork } from '../../common/work.js';
-import { averagedIn, type Claim, isConditional } from '../../model/definitions/claim.js';
-import { auditTestCase } from '../../model/simulation/cases/validateScenario.js';
+import { UnsupportedError } from '../../common/errors.ts';
+import { isOutOfWork } from '../../common/work.ts';
+import { averagedIn, type Claim, isConditional } from '../../model/definitions/claim.ts';
+import { auditTestCase } from '../../model/simulation/cases/validateScenario.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonRecords,
-} from '../../model/simulation/compare/comparisonRecords.js';
-import { isRandomProblem, type LabeledTestCase, type TestRunner } from '../../model/simulation/run/testRunner.js';
-import { decide, PRECISE_DIGITS } from './confirm/confirm.js';
-import { runProperty } from './runProperty.js';
+} from '../../model/simulation/compare/comparisonRecords.ts';
+import { isRandomProblem, type LabeledTestCase, type TestRunner } from '../../model/simulation/run/testRunner.ts';
+import { decide, PRECISE_DIGITS } from './confirm/confirm.ts';
+import { runProperty } from './runProperty.ts';
 import {
   type ClaimEvidence,
   type ClaimOutcome,
@@ -28,8 +28,8 @@ import {
   tallyFor,
   VISIBLE,
   type Violation,
-} from './verdict/claimResult.js';
-import { BY_HISTORY, EVERY_RUN } from './verdict/verdict.js';
+} from './verdict/claimResult.ts';
+import { BY_HISTORY, EVERY_RUN } from './verdict/verdict.ts';
 
 const EXACT_PROBABILITY = 'exact probability by enumeration';
 
@@ -61,12 +61,15 @@ class FloatComparisons {
   finiteCount = 0;
   /** The number of random problems with such a comparison. */
   randomProblems = 0;
+  readonly runner: TestRunner;
+  readonly claim: Claim;
+  readonly mode: ComparisonMode;
 
-  constructor(
-    readonly runner: TestRunner,
-    readonly claim: Claim,
-    readonly mode: ComparisonMode,
-  ) {}
+  constructor(runner: TestRunner, claim: Claim, mode: ComparisonMode) {
+    this.runner = runner;
+    this.claim = claim;
+    this.mode = mode;
+  }
 
   /** Makes the comparisons of one test case, and returns the suspects among them. */
   compareOn(entry: LabeledTestCase): ComparisonRecord[] {

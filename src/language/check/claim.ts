@@ -1,11 +1,11 @@
 /** Checks a claim, and splits it into its two sides, its condition, and the sense in which it holds. */
 
-import { maxOf } from '../../common/arrays.js';
-import { apply, COUNTER, conjunction, HORIZON, literal, magnitude, NOW, reference } from '../ir/build.js';
-import type { Expr, ExprOf, Reference } from '../ir/nodes.js';
-import { isRandom, isRandomNode } from '../ir/randomness.js';
-import { firstAllowedBy, fromIteration, windowConditions } from '../ir/schedule.js';
-import { availableAfter, isOfRun, lagOfDefinitions } from '../ir/time.js';
+import { maxOf } from '../../common/arrays.ts';
+import { apply, COUNTER, conjunction, HORIZON, literal, magnitude, NOW, reference } from '../ir/build.ts';
+import type { Expr, ExprOf, Reference } from '../ir/nodes.ts';
+import { isRandom, isRandomNode } from '../ir/randomness.ts';
+import { firstAllowedBy, fromIteration, windowConditions } from '../ir/schedule.ts';
+import { availableAfter, isOfRun, lagOfDefinitions } from '../ir/time.ts';
 import {
   contains,
   isApply,
@@ -19,14 +19,14 @@ import {
   references,
   rewrite,
   timeOf,
-} from '../ir/traverse.js';
-import { allNodes, bareName, type ClaimNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
-import { between, fail, replacing, spanText } from '../syntax/source.js';
-import { type Asymptotic, checkAsymptotic } from './asymptotic.js';
-import { addOrSubtract, expectScalar, isOneDimensional } from './operators.js';
-import { dependsOnIteration } from './references.js';
-import type { Scope } from './scope.js';
-import { offsetOf } from './targets.js';
+} from '../ir/traverse.ts';
+import { allNodes, bareName, type ClaimNode, type Node, type NodeOf, soleArgument } from '../syntax/ast.ts';
+import { between, fail, replacing, spanText } from '../syntax/source.ts';
+import { type Asymptotic, checkAsymptotic } from './asymptotic.ts';
+import { addOrSubtract, expectScalar, isOneDimensional } from './operators.ts';
+import { dependsOnIteration } from './references.ts';
+import type { Scope } from './scope.ts';
+import { offsetOf } from './targets.ts';
 
 export type ClaimRelation = '<=' | '>=' | '=' | '<=>';
 
@@ -222,11 +222,13 @@ const REVERSED = { '<=': '>=', '>=': '<=', '=': '=' } as const;
 class ClaimChecker {
   /** The largest c such that the claim has a definition or a step size of iteration k - c. */
   private lag = 0;
+  private readonly scope: Scope;
+  private readonly prepare: Prepare;
 
-  constructor(
-    private readonly scope: Scope,
-    private readonly prepare: Prepare,
-  ) {}
+  constructor(scope: Scope, prepare: Prepare) {
+    this.scope = scope;
+    this.prepare = prepare;
+  }
 
   statement(node: Statement): CheckedClaim {
     const { operator, left, right } = node;

@@ -1,10 +1,10 @@
 /** Checks the entries of `where`: named expressions, families such as `x_{t+1}`, functions, and random variables. */
 
-import { minOf } from '../../common/arrays.js';
-import { COUNTER, literal, NOWHERE, reference, TIME, variable } from '../ir/build.js';
-import type { Axis, DefinedFunction, Equation, Expr, Type, Variable } from '../ir/nodes.js';
-import { impliedSizes, usesOf } from '../ir/ranges.js';
-import { isLiteral, isSameType, mentions, plus, substitute } from '../ir/traverse.js';
+import { minOf } from '../../common/arrays.ts';
+import { COUNTER, literal, NOWHERE, reference, TIME, variable } from '../ir/build.ts';
+import type { Axis, DefinedFunction, Equation, Expr, Type, Variable } from '../ir/nodes.ts';
+import { impliedSizes, usesOf } from '../ir/ranges.ts';
+import { isLiteral, isSameType, mentions, plus, substitute } from '../ir/traverse.ts';
 import {
   allNodes,
   bareName,
@@ -13,14 +13,14 @@ import {
   formulaOfDefinition,
   type NameNode,
   type Node,
-} from '../syntax/ast.js';
-import { fail, type Span } from '../syntax/source.js';
-import { checkDistribution } from './distributions.js';
-import { abandon, TypeInference } from './inference.js';
-import { commonType, widen } from './operators.js';
-import { dependsOnIteration, isSize, spellings } from './references.js';
-import type { FunctionTemplate, Scope } from './scope.js';
-import { offsetOf } from './targets.js';
+} from '../syntax/ast.ts';
+import { fail, type Span } from '../syntax/source.ts';
+import { checkDistribution } from './distributions.ts';
+import { abandon, TypeInference } from './inference.ts';
+import { commonType, widen } from './operators.ts';
+import { dependsOnIteration, isSize, spellings } from './references.ts';
+import type { FunctionTemplate, Scope } from './scope.ts';
+import { offsetOf } from './targets.ts';
 
 /** One entry of `where`. */
 export interface ParsedDefinition {
@@ -57,17 +57,15 @@ export class Definitions {
   private progress = new Map<Variable, 'active' | 'failed' | 'done'>();
   private instances = new Map<string, DefinedFunction[]>();
   private readonly calling = new Set<string>();
+  private readonly scope: Scope;
 
   /**
    * Declares the definitions in a scope.
    *
    * @param parameterNames - The names of the parameters, which cannot be defined as well.
    */
-  constructor(
-    parsed: readonly ParsedDefinition[],
-    private readonly scope: Scope,
-    parameterNames: ReadonlySet<string>,
-  ) {
+  constructor(parsed: readonly ParsedDefinition[], scope: Scope, parameterNames: ReadonlySet<string>) {
+    this.scope = scope;
     const families = new Set(
       parsed.flatMap(({ key }) => (key.kind === 'name' && spellings(key)[0].subscripts.length > 0 ? key.name : [])),
     );

@@ -1,14 +1,14 @@
 /** Checks a random draw, or the set from which an arbitrary value is taken. */
 
-import { reference, SCALAR } from '../ir/build.js';
-import { DISTRIBUTIONS, type Domain, distributionNamed, drawsVector, signatureOf } from '../ir/distributions.js';
-import type { Expr, ExprOf, Type } from '../ir/nodes.js';
-import { isScalar, isVariable } from '../ir/traverse.js';
-import { allNodes, childNodes, type DistributionNode, type Node, nameNode, replaceNodes } from '../syntax/ast.js';
-import { fail, spanText } from '../syntax/source.js';
-import { describeType, expectScalar, isColumn, typeOfSizes } from './operators.js';
-import { isSize } from './references.js';
-import type { Scope } from './scope.js';
+import { reference, SCALAR } from '../ir/build.ts';
+import { DISTRIBUTIONS, type Domain, distributionNamed, drawsVector, signatureOf } from '../ir/distributions.ts';
+import type { Expr, ExprOf, Type } from '../ir/nodes.ts';
+import { isScalar, isVariable } from '../ir/traverse.ts';
+import { allNodes, childNodes, type DistributionNode, type Node, nameNode, replaceNodes } from '../syntax/ast.ts';
+import { fail, spanText } from '../syntax/source.ts';
+import { describeType, expectScalar, isColumn, typeOfSizes } from './operators.ts';
+import { isSize } from './references.ts';
+import type { Scope } from './scope.ts';
 
 type Named = Extract<DistributionNode, { kind: 'named' }>;
 type Draw = Pick<ExprOf<'draw'>, 'distribution' | 'args' | 'type'>;

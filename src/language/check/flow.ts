@@ -1,10 +1,10 @@
 /** Checks theorems about a flow such as `x' = -∇f(x)`, in which `V'` is the derivative of V along the flow. */
 
-import { apply, literal, oracle, SCALAR } from '../ir/build.js';
-import type { Expr, Variable } from '../ir/nodes.js';
-import { contains, isApply, isLiteral, isQuery, squaredNormOf } from '../ir/traverse.js';
-import { bareName, type Node, type StatementNode } from '../syntax/ast.js';
-import { fail, spanText } from '../syntax/source.js';
+import { apply, literal, oracle, SCALAR } from '../ir/build.ts';
+import type { Expr, Variable } from '../ir/nodes.ts';
+import { contains, isApply, isLiteral, isQuery, squaredNormOf } from '../ir/traverse.ts';
+import { bareName, type Node, type StatementNode } from '../syntax/ast.ts';
+import { fail, spanText } from '../syntax/source.ts';
 
 /**
  * Returns the right side of each line `x' = ...` by the name of its variable, or undefined if the lines are not a flow.

@@ -1,11 +1,11 @@
 /** Checks a scalar formula that belongs to no theorem, such as the default of a method's parameter. */
 
-import { notScalar, symbolic } from '../ir/formula.js';
-import type { Expr } from '../ir/nodes.js';
-import { isScalarOperation } from '../ir/scalarOperations.js';
-import { subexpressions } from '../ir/traverse.js';
-import { parseExpression } from '../syntax/parser.js';
-import { rootScope } from './expression.js';
+import { notScalar, symbolic } from '../ir/formula.ts';
+import type { Expr } from '../ir/nodes.ts';
+import { isScalarOperation } from '../ir/scalarOperations.ts';
+import { subexpressions } from '../ir/traverse.ts';
+import { parseExpression } from '../syntax/parser.ts';
+import { rootScope } from './expression.ts';
 
 const formulas = new Map<string, Expr>();
 

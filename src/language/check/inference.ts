@@ -6,11 +6,11 @@
  * determines is a scalar.
  */
 
-import { FormulaError } from '../../common/errors.js';
-import { SCALAR } from '../ir/build.js';
-import type { Axis, Type, Variable } from '../ir/nodes.js';
-import { isSame, isSameType } from '../ir/traverse.js';
-import { fail, type Span } from '../syntax/source.js';
+import { FormulaError } from '../../common/errors.ts';
+import { SCALAR } from '../ir/build.ts';
+import type { Axis, Type, Variable } from '../ir/nodes.ts';
+import { isSame, isSameType } from '../ir/traverse.ts';
+import { fail, type Span } from '../syntax/source.ts';
 
 /** Thrown instead of an Error, because collecting a stack would take longer than the check. */
 const UNDETERMINED = Symbol('undetermined');

@@ -1,7 +1,7 @@
 /** Finds the variables and parameters of an update rule that count or select something, and so must be integers. */
 
-import { COUNTER, oracleIndices } from '../ir/build.js';
-import type { Expr, Statement } from '../ir/nodes.js';
+import { COUNTER, oracleIndices } from '../ir/build.ts';
+import type { Expr, Statement } from '../ir/nodes.ts';
 import {
   allStatements,
   expressionsOf,
@@ -10,7 +10,7 @@ import {
   mentions,
   offsetFrom,
   subexpressions,
-} from '../ir/traverse.js';
+} from '../ir/traverse.ts';
 
 /** Returns the operands of an operation that maps integers to an integer, or undefined for another node. */
 export function integerOperands(expr: Expr): readonly Expr[] | undefined {

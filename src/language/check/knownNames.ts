@@ -6,7 +6,7 @@
  * `string`, the parameter has that type too, and the name is checked at run time.
  */
 
-import type { MeasureName, Property, Standard } from './names.generated.js';
+import type { MeasureName, Property, Standard } from './names.generated.ts';
 
 /** Keeps the types with infinitely many strings, such as `string` and `gd/${string}`. Their records need no key. */
 type Computed<Text> = Text extends string ? (Record<never, never> extends Record<Text, 0> ? Text : never) : never;

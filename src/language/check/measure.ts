@@ -1,17 +1,17 @@
 /** Checks the text of a measure that is defined on its own, and so learns the method's variables only when it runs. */
 
-import { COUNT, NOW, POINT, reference, SCALAR, TIME, variable } from '../ir/build.js';
-import type { Expr, Variable } from '../ir/nodes.js';
-import { withoutRows } from '../ir/rewrites.js';
-import { standardSymbols } from '../ir/symbolTable.js';
-import { availableAfter } from '../ir/time.js';
-import type { Node } from '../syntax/ast.js';
-import { allNodes, bareName } from '../syntax/ast.js';
-import { fail } from '../syntax/source.js';
-import { expectScalar } from './operators.js';
-import { otherFunction } from './oracleFunctions.js';
-import { DEFAULT_NOTATION, problemScope } from './prelude.js';
-import type { Binding } from './scope.js';
+import { COUNT, NOW, POINT, reference, SCALAR, TIME, variable } from '../ir/build.ts';
+import type { Expr, Variable } from '../ir/nodes.ts';
+import { withoutRows } from '../ir/rewrites.ts';
+import { standardSymbols } from '../ir/symbolTable.ts';
+import { availableAfter } from '../ir/time.ts';
+import type { Node } from '../syntax/ast.ts';
+import { allNodes, bareName } from '../syntax/ast.ts';
+import { fail } from '../syntax/source.ts';
+import { expectScalar } from './operators.ts';
+import { otherFunction } from './oracleFunctions.ts';
+import { DEFAULT_NOTATION, problemScope } from './prelude.ts';
+import type { Binding } from './scope.ts';
 
 /** Describes a variable of a method. A family has one vector for each component. */
 export type VariableKind = 'scalar' | 'vector' | 'family';

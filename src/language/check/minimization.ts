@@ -2,17 +2,17 @@
  * Checks minima over points: implicit steps, line searches, projections and linear minimization over the feasible set.
  */
 
-import { apply, literal, oracle, SCALAR, variable } from '../ir/build.js';
-import type { Expr, ExprOf } from '../ir/nodes.js';
-import { bestLossOf, lineSearchOf, objectiveTerms, withoutRows } from '../ir/rewrites.js';
-import { asMean } from '../ir/schedule.js';
-import { isNonNegative } from '../ir/signs.js';
-import { isLiteral, isQuery, isSame, isVariable, squaredNormOf } from '../ir/traverse.js';
-import { allNodes, bareName, childNodes, type Node, type NodeOf, replaceNodes } from '../syntax/ast.js';
-import { fail } from '../syntax/source.js';
-import { expectScalar } from './operators.js';
-import type { Scope } from './scope.js';
-import { offsetOf } from './targets.js';
+import { apply, literal, oracle, SCALAR, variable } from '../ir/build.ts';
+import type { Expr, ExprOf } from '../ir/nodes.ts';
+import { bestLossOf, lineSearchOf, objectiveTerms, withoutRows } from '../ir/rewrites.ts';
+import { asMean } from '../ir/schedule.ts';
+import { isNonNegative } from '../ir/signs.ts';
+import { isLiteral, isQuery, isSame, isVariable, squaredNormOf } from '../ir/traverse.ts';
+import { allNodes, bareName, childNodes, type Node, type NodeOf, replaceNodes } from '../syntax/ast.ts';
+import { fail } from '../syntax/source.ts';
+import { expectScalar } from './operators.ts';
+import type { Scope } from './scope.ts';
+import { offsetOf } from './targets.ts';
 
 /** Checks `argmin_u (...)`. The variable is a step size if it only scales something, and otherwise a point. */
 export function checkMinimization(node: NodeOf<'reduce'>, scope: Scope): Expr {

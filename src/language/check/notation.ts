@@ -3,14 +3,14 @@
  * index.
  */
 
-import { isScalarFunction } from '../ir/functions.js';
-import type { Notation } from '../ir/nodes.js';
-import { allNodes, bareName, type Node, type StatementNode } from '../syntax/ast.js';
-import { isOracleName, proximalFactors, proximalNames, summandNames } from './calls.js';
-import { isBuiltInFunction } from './oracleFunctions.js';
-import { DEFAULT_NOTATION } from './prelude.js';
-import { splitIndexSuffix } from './references.js';
-import { Start } from './start.js';
+import { isScalarFunction } from '../ir/functions.ts';
+import type { Notation } from '../ir/nodes.ts';
+import { allNodes, bareName, type Node, type StatementNode } from '../syntax/ast.ts';
+import { isOracleName, proximalFactors, proximalNames, summandNames } from './calls.ts';
+import { isBuiltInFunction } from './oracleFunctions.ts';
+import { DEFAULT_NOTATION } from './prelude.ts';
+import { splitIndexSuffix } from './references.ts';
+import { Start } from './start.ts';
 import {
   flattened,
   offsetOf,
@@ -19,8 +19,8 @@ import {
   scriptsOf,
   symbolsOfStatement,
   targetNodes,
-} from './targets.js';
-import { Terms } from './terms.js';
+} from './targets.ts';
+import { Terms } from './terms.ts';
 
 /** The syntax trees of a theorem about a method. */
 export interface TheoremSyntax {
@@ -93,11 +93,12 @@ class Roles {
   private readonly variables: ReadonlySet<string>;
   /** Whether the lines write the counter, as x_{t+1} does and x+ does not. */
   private readonly namesCounter: boolean;
+  private readonly syntax: TheoremSyntax;
+  private readonly given: Partial<Notation>;
 
-  constructor(
-    private readonly syntax: TheoremSyntax,
-    private readonly given: Partial<Notation>,
-  ) {
+  constructor(syntax: TheoremSyntax, given: Partial<Notation>) {
+    this.syntax = syntax;
+    this.given = given;
     this.statements = flattened(syntax.method);
     this.counting = readTargets(this.statements, given.counter);
     const nodesOf = (roots: readonly Node[]): Node[] => roots.flatMap((node) => allNodes(node));

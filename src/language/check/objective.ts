@@ -1,10 +1,10 @@
 /** Checks an objective that a theorem defines by a formula, and infers its dimension. */
 
-import { maxOf } from '../../common/arrays.js';
-import { FormulaError } from '../../common/errors.js';
-import { DIMENSION, literal, POINT, reference, SCALAR, variable } from '../ir/build.js';
-import { expand } from '../ir/expand.js';
-import type { Expr, Type, Variable } from '../ir/nodes.js';
+import { maxOf } from '../../common/arrays.ts';
+import { FormulaError } from '../../common/errors.ts';
+import { DIMENSION, literal, POINT, reference, SCALAR, variable } from '../ir/build.ts';
+import { expand } from '../ir/expand.ts';
+import type { Expr, Type, Variable } from '../ir/nodes.ts';
 import {
   constantIndex,
   isScalar,
@@ -13,14 +13,14 @@ import {
   references,
   subexpressions,
   substitute,
-} from '../ir/traverse.js';
-import { allNodes, type Node } from '../syntax/ast.js';
-import { parseExpression } from '../syntax/parser.js';
-import { fail, spanText } from '../syntax/source.js';
-import { expectDifferentiable } from './calls.js';
-import { Definitions, type ParsedDefinition } from './definitions.js';
-import { rootScope } from './expression.js';
-import { commonType, entry, expectScalar, widen } from './operators.js';
+} from '../ir/traverse.ts';
+import { allNodes, type Node } from '../syntax/ast.ts';
+import { parseExpression } from '../syntax/parser.ts';
+import { fail, spanText } from '../syntax/source.ts';
+import { expectDifferentiable } from './calls.ts';
+import { Definitions, type ParsedDefinition } from './definitions.ts';
+import { rootScope } from './expression.ts';
+import { commonType, entry, expectScalar, widen } from './operators.ts';
 
 /** The entries of `where` that describe the objective. */
 export const FUNCTION_FIELDS = ['f(x)', 'f*', 'x*'] as const;
@@ -102,11 +102,10 @@ class ObjectiveChecker {
   private readonly scope = rootScope();
   private readonly x: Variable;
   private readonly definitions: Definitions;
+  private readonly syntax: ObjectiveSyntax;
 
-  constructor(
-    private readonly syntax: ObjectiveSyntax,
-    type: Type,
-  ) {
+  constructor(syntax: ObjectiveSyntax, type: Type) {
+    this.syntax = syntax;
     this.x = variable('x', 'argument', { type });
     const parameters = syntax.parameters.map(({ name, isVector }) =>
       variable(name, 'parameter', { type: isVector ? type : SCALAR }),

@@ -1,6 +1,6 @@
 /** The functions that a problem provides without a declaration. */
 
-import type { OracleFunction } from '../ir/nodes.js';
+import type { OracleFunction } from '../ir/nodes.ts';
 
 export const BUILT_IN_FUNCTIONS: readonly OracleFunction[] = [
   { name: 'h', symbol: 'h', role: 'regularizer' },

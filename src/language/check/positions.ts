@@ -14,9 +14,9 @@
  * Each number such as c gets an arbitrary value, so no form of a weighted mean has to be recognized.
  */
 
-import { minOf } from '../../common/arrays.js';
-import { pow } from '../../numerics/pow.js';
-import { isScalarFunction } from '../ir/functions.js';
+import { minOf } from '../../common/arrays.ts';
+import { pow } from '../../numerics/pow.ts';
+import { isScalarFunction } from '../ir/functions.ts';
 import {
   allNodes,
   bareName,
@@ -27,11 +27,11 @@ import {
   nameNode,
   type StatementNode,
   structureOf,
-} from '../syntax/ast.js';
-import { vectorQueryOf } from './calls.js';
-import { isBuiltInFunction } from './oracleFunctions.js';
-import { SAMPLE_ORACLE } from './samples.js';
-import { operandNodes } from './targets.js';
+} from '../syntax/ast.ts';
+import { vectorQueryOf } from './calls.ts';
+import { isBuiltInFunction } from './oracleFunctions.ts';
+import { SAMPLE_ORACLE } from './samples.ts';
+import { operandNodes } from './targets.ts';
 
 /** All subsets of the states are compared, so their number is limited. */
 const MAX_STATES = 12;
@@ -73,12 +73,12 @@ const formulasOf = (name: string | undefined, { statements, variableOf, isInitia
 export class Weights {
   mismatches = 0;
   private readonly weights: Map<string, number>;
+  private readonly setting: PositionSetting;
+  private readonly numbers: Numbers;
 
-  constructor(
-    private readonly setting: PositionSetting,
-    private readonly numbers: Numbers,
-    positions: readonly string[],
-  ) {
+  constructor(setting: PositionSetting, numbers: Numbers, positions: readonly string[]) {
+    this.setting = setting;
+    this.numbers = numbers;
     const { known, open, statements, variableOf, isInitial } = setting;
     const states = [...known, ...open];
     this.weights = new Map(states.map((name) => [name, Number(known.includes(name) || positions.includes(name))]));
@@ -158,8 +158,11 @@ class Numbers {
   private readonly values = new Map<Node | string, number>();
   /** The index and the length of the innermost sum. */
   private sum?: { readonly index: string; readonly length: number };
+  private readonly setting: PositionSetting;
 
-  constructor(private readonly setting: PositionSetting) {}
+  constructor(setting: PositionSetting) {
+    this.setting = setting;
+  }
 
   /** Returns the vector in a call of an oracle, with the weights of that vector and of the result. */
   oracleOf(node: NodeOf<'call' | 'derivative'>): { argument: Node; takes: number; gives: number } | undefined {

@@ -1,10 +1,10 @@
 /** The names that every formula about an optimization problem can use without declaring them. */
 
-import { COUNT, COUNTER, DIMENSION, NOWHERE, oracle } from '../ir/build.js';
-import type { Notation, Type } from '../ir/nodes.js';
-import { rootScope } from './expression.js';
-import { BUILT_IN_FUNCTIONS, objectiveNamed, otherFunction } from './oracleFunctions.js';
-import type { Context, Scope } from './scope.js';
+import { COUNT, COUNTER, DIMENSION, NOWHERE, oracle } from '../ir/build.ts';
+import type { Notation, Type } from '../ir/nodes.ts';
+import { rootScope } from './expression.ts';
+import { BUILT_IN_FUNCTIONS, objectiveNamed, otherFunction } from './oracleFunctions.ts';
+import type { Context, Scope } from './scope.ts';
 
 export const DEFAULT_NOTATION: Notation = { iterate: 'x', counter: 'k', objective: 'f', horizon: 'T', first: 0 };
 

@@ -1,16 +1,16 @@
 /** Checks products and powers, where the types of the operands decide how the text is read. */
 
-import { append } from '../../common/arrays.js';
-import { apply, oracle, SCALAR, variable } from '../ir/build.js';
-import type { Expr, ExprOf, Variable } from '../ir/nodes.js';
-import { constantIndex, contains, hasTime, isApply, isScalar } from '../ir/traverse.js';
-import { allNodes, bareName, type Factor, type Node, type NodeOf, soleArgument } from '../syntax/ast.js';
-import { isFreeIn } from '../syntax/extent.js';
-import { isLatex } from '../syntax/lexer.js';
-import { fail, replacing, type Span, spanning, spanText } from '../syntax/source.js';
-import { tokenize } from '../syntax/tokenStream.js';
-import { checkCall, isFunctionName, isProjection } from './calls.js';
-import { isIntegerValued } from './integers.js';
+import { append } from '../../common/arrays.ts';
+import { apply, oracle, SCALAR, variable } from '../ir/build.ts';
+import type { Expr, ExprOf, Variable } from '../ir/nodes.ts';
+import { constantIndex, contains, hasTime, isApply, isScalar } from '../ir/traverse.ts';
+import { allNodes, bareName, type Factor, type Node, type NodeOf, soleArgument } from '../syntax/ast.ts';
+import { isFreeIn } from '../syntax/extent.ts';
+import { isLatex } from '../syntax/lexer.ts';
+import { fail, replacing, type Span, spanning, spanText } from '../syntax/source.ts';
+import { tokenize } from '../syntax/tokenStream.ts';
+import { checkCall, isFunctionName, isProjection } from './calls.ts';
+import { isIntegerValued } from './integers.ts';
 import {
   divide,
   entry,
@@ -23,10 +23,10 @@ import {
   multiply,
   power,
   transpose,
-} from './operators.js';
-import { checkName, dependsOnIteration, isEulersNumber, isIteration, resolveName } from './references.js';
-import type { Scope, Time } from './scope.js';
-import { scriptsOf } from './targets.js';
+} from './operators.ts';
+import { checkName, dependsOnIteration, isEulersNumber, isIteration, resolveName } from './references.ts';
+import type { Scope, Time } from './scope.ts';
+import { scriptsOf } from './targets.ts';
 
 interface Operand {
   readonly operator: Factor['operator'];

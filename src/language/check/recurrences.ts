@@ -2,8 +2,8 @@
  * Rewrites the two kinds of recurrence whose initial value or whose use does not fit the iteration that computes them.
  */
 
-import { type Node, nameNode, replaceNodes, type StatementNode } from '../syntax/ast.js';
-import { flattened, offsetOf, offsetsUsed, operandNodes, readTargets, scriptsOf, type Target } from './targets.js';
+import { type Node, nameNode, replaceNodes, type StatementNode } from '../syntax/ast.ts';
+import { flattened, offsetOf, offsetsUsed, operandNodes, readTargets, scriptsOf, type Target } from './targets.ts';
 
 type Assignment = Extract<StatementNode, { kind: 'assign' }>;
 

@@ -1,10 +1,10 @@
 /** Checks sums, products, minima and maxima, and makes both limits of their index explicit. */
 
-import { maxOf } from '../../common/arrays.js';
-import { apply, COUNT, COUNTER, literal, reference, variable } from '../ir/build.js';
-import type { Expr, ExprOf, Variable } from '../ir/nodes.js';
-import { impliedFirst, impliedSizes, usesOf } from '../ir/ranges.js';
-import { earliestUses, isOfRun } from '../ir/time.js';
+import { maxOf } from '../../common/arrays.ts';
+import { apply, COUNT, COUNTER, literal, reference, variable } from '../ir/build.ts';
+import type { Expr, ExprOf, Variable } from '../ir/nodes.ts';
+import { impliedFirst, impliedSizes, usesOf } from '../ir/ranges.ts';
+import { earliestUses, isOfRun } from '../ir/time.ts';
 import {
   constantIndex,
   contains,
@@ -17,7 +17,7 @@ import {
   subexpressions,
   substitute,
   timeOf,
-} from '../ir/traverse.js';
+} from '../ir/traverse.ts';
 import {
   allNodes,
   bareName,
@@ -30,14 +30,14 @@ import {
   nameNode,
   type Reduction,
   replaceNodes,
-} from '../syntax/ast.js';
-import { fail, replacing, spanText } from '../syntax/source.js';
-import { integerOperands } from './integers.js';
-import { checkMinimization } from './minimization.js';
-import { describeType, expectScalar } from './operators.js';
-import { dependsOnIteration } from './references.js';
-import type { Scope } from './scope.js';
-import { sumOverSlice } from './terms.js';
+} from '../syntax/ast.ts';
+import { fail, replacing, spanText } from '../syntax/source.ts';
+import { integerOperands } from './integers.ts';
+import { checkMinimization } from './minimization.ts';
+import { describeType, expectScalar } from './operators.ts';
+import { dependsOnIteration } from './references.ts';
+import type { Scope } from './scope.ts';
+import { sumOverSlice } from './terms.ts';
 
 export function checkReduction(node: NodeOf<'reduce'>, scope: Scope): Expr {
   const { operator, binder, span } = node;

@@ -1,11 +1,11 @@
 /** Resolves a name, and assigns each of its subscripts to an iteration, a component or a coordinate. */
 
-import { GREEK } from '../../common/greek.js';
-import { ownValue } from '../../common/records.js';
-import { correctionsOfName } from '../../common/suggestions.js';
-import { apply, COUNTER, literal, oracle, reference, SCALAR, variable } from '../ir/build.js';
-import type { Expr, Variable } from '../ir/nodes.js';
-import { isOfRun } from '../ir/time.js';
+import { GREEK } from '../../common/greek.ts';
+import { ownValue } from '../../common/records.ts';
+import { correctionsOfName } from '../../common/suggestions.ts';
+import { apply, COUNTER, literal, oracle, reference, SCALAR, variable } from '../ir/build.ts';
+import type { Expr, Variable } from '../ir/nodes.ts';
+import { isOfRun } from '../ir/time.ts';
 import {
   constantIndex,
   freeVariables,
@@ -18,11 +18,11 @@ import {
   shiftOf,
   sizesOf,
   splitOffset,
-} from '../ir/traverse.js';
-import { allNodes, bareName, type Mark, type NameNode, type Node, type NodeOf, nameNode } from '../syntax/ast.js';
-import { adding, fail, replacing, type Span, spanText } from '../syntax/source.js';
-import { entry, expectScalar, isOneDimensional, stacked, typeOfSizes } from './operators.js';
-import type { Binding, Scope, Time } from './scope.js';
+} from '../ir/traverse.ts';
+import { allNodes, bareName, type Mark, type NameNode, type Node, type NodeOf, nameNode } from '../syntax/ast.ts';
+import { adding, fail, replacing, type Span, spanText } from '../syntax/source.ts';
+import { entry, expectScalar, isOneDimensional, stacked, typeOfSizes } from './operators.ts';
+import type { Binding, Scope, Time } from './scope.ts';
 
 type VariableBinding = Extract<Binding, { variables: unknown }>;
 

@@ -14,7 +14,7 @@
  * `expectAdmittedSamples` applies to update rules and systems. `Samples` rewrites an update rule.
  */
 
-import { distributionNamed } from '../ir/distributions.js';
+import { distributionNamed } from '../ir/distributions.ts';
 import {
   allNodes,
   bareName,
@@ -27,9 +27,9 @@ import {
   structureOf,
   UNNAMED_SAMPLE,
   ungrouped,
-} from '../syntax/ast.js';
-import { fail, replacing, type Span, spanText } from '../syntax/source.js';
-import { flattened, nodesOfStatement, offsetOf, operandNodes, scriptsOf, targetNodes } from './targets.js';
+} from '../syntax/ast.ts';
+import { fail, replacing, type Span, spanText } from '../syntax/source.ts';
+import { flattened, nodesOfStatement, offsetOf, operandNodes, scriptsOf, targetNodes } from './targets.ts';
 
 export interface ShorthandSetting {
   readonly counter: string;
@@ -146,11 +146,10 @@ export class Samples {
   private readonly points = new Map<string, string>();
   private readonly all: readonly StatementNode[];
   private readonly operands: readonly Node[];
+  private readonly setting: ShorthandSetting;
 
-  constructor(
-    original: readonly StatementNode[],
-    private readonly setting: ShorthandSetting,
-  ) {
+  constructor(original: readonly StatementNode[], setting: ShorthandSetting) {
+    this.setting = setting;
     this.all = flattened(original);
     this.operands = this.all.flatMap(operandNodes).flatMap((node) => allNodes(node));
     const needsRewrite = this.operands.some((node) => this.isStochastic(node));

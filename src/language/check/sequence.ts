@@ -1,12 +1,12 @@
 /** Checks a sequence of numbers in `where`: 'S0 = 0, S+ = S + eta^2', or from the end 'S_T = 0, S = S+ + eta^2'. */
 
-import { COUNTER, HORIZON } from '../ir/build.js';
-import type { Expr, Variable } from '../ir/nodes.js';
-import { constantIndex, isVariable, offsetFrom, references, timeOf } from '../ir/traverse.js';
-import type { RuleNode, StatementNode } from '../syntax/ast.js';
-import { fail, replacing } from '../syntax/source.js';
-import { expectScalar } from './operators.js';
-import type { Scope } from './scope.js';
+import { COUNTER, HORIZON } from '../ir/build.ts';
+import type { Expr, Variable } from '../ir/nodes.ts';
+import { constantIndex, isVariable, offsetFrom, references, timeOf } from '../ir/traverse.ts';
+import type { RuleNode, StatementNode } from '../syntax/ast.ts';
+import { fail, replacing } from '../syntax/source.ts';
+import { expectScalar } from './operators.ts';
+import type { Scope } from './scope.ts';
 
 export interface CheckedSequence {
   readonly isForward: boolean;

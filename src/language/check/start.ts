@@ -16,9 +16,9 @@
  * It is not enough to start after the latest given term. With m_0 = ∇f(x_0), that would skip the step from x_0 to x_1.
  */
 
-import { maxOf, minOf } from '../../common/arrays.js';
-import { allNodes, bareName, type Node, type StatementNode, ungrouped } from '../syntax/ast.js';
-import { adding, fail, isSameLine, replacing, type Span, spanText } from '../syntax/source.js';
+import { maxOf, minOf } from '../../common/arrays.ts';
+import { allNodes, bareName, type Node, type StatementNode, ungrouped } from '../syntax/ast.ts';
+import { adding, fail, isSameLine, replacing, type Span, spanText } from '../syntax/source.ts';
 import {
   flattened,
   nodesOfStatement,
@@ -27,8 +27,8 @@ import {
   scriptsOf,
   symbolsOfStatement,
   targetNodes,
-} from './targets.js';
-import { type Sequence, type Term, Terms } from './terms.js';
+} from './targets.ts';
+import { type Sequence, type Term, Terms } from './terms.ts';
 
 export interface MethodText {
   readonly method: readonly StatementNode[];
@@ -95,8 +95,10 @@ export class Start {
   private readonly outside: readonly Node[];
   /** An x_1 beside a constant of the initial point. */
   private unclear?: Term;
+  private readonly text: MethodText;
 
-  constructor(private readonly text: MethodText) {
+  constructor(text: MethodText) {
+    this.text = text;
     const { method, counter, definitions = [], claims = [], hypotheses = [] } = text;
     this.terms = new Terms(method, definitions, counter, text.iterate ?? iterateOf(text));
     this.ranges = method.flatMap((statement) => counterRange(statement, counter) ?? []);

@@ -6,11 +6,11 @@
  * other operation is refused: `G^T G` would be a number for the vector, but is a matrix.
  */
 
-import { SCALAR } from '../ir/build.js';
-import type { Expr, Norm } from '../ir/nodes.js';
-import { isApply, isScalar, subexpressions } from '../ir/traverse.js';
-import { fail, type Span } from '../syntax/source.js';
-import { matrixNorm } from './operators.js';
+import { SCALAR } from '../ir/build.ts';
+import type { Expr, Norm } from '../ir/nodes.ts';
+import { isApply, isScalar, subexpressions } from '../ir/traverse.ts';
+import { fail, type Span } from '../syntax/source.ts';
+import { matrixNorm } from './operators.ts';
 
 /** Types `|a|` for a vector that stores a matrix. */
 export const storedNorm = (of: Expr, label: string | undefined, span: Span): Expr => ({

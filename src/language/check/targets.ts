@@ -11,9 +11,9 @@ import {
   type Node,
   type StatementNode,
   ungrouped,
-} from '../syntax/ast.js';
-import { fail } from '../syntax/source.js';
-import { spellings } from './references.js';
+} from '../syntax/ast.ts';
+import { fail } from '../syntax/source.ts';
+import { spellings } from './references.ts';
 
 /** The left side of a statement. */
 export interface Target {

@@ -13,7 +13,7 @@
  * Only a missing term can get a default. To start every point at x_0 would contradict the equation of y.
  */
 
-import { minOf } from '../../common/arrays.js';
+import { minOf } from '../../common/arrays.ts';
 import {
   allNodes,
   childNodes,
@@ -22,9 +22,9 @@ import {
   type NodeOf,
   nameNode,
   type StatementNode,
-} from '../syntax/ast.js';
-import { splitIndexSuffix } from './references.js';
-import { flattened, offsetOf, operandNodes, scriptsOf, targetNodes } from './targets.js';
+} from '../syntax/ast.ts';
+import { splitIndexSuffix } from './references.ts';
+import { flattened, offsetOf, operandNodes, scriptsOf, targetNodes } from './targets.ts';
 
 /** An equation, a draw or a choice. */
 export interface Line {
@@ -104,18 +104,17 @@ export class Terms {
   readonly ofRun: readonly Sequence[];
   private readonly hasSuperscripts: boolean;
   private readonly usesOfLines = new Map<StatementNode, Use[]>();
+  readonly counter: string;
+  readonly iterate;
 
   /**
    * @param definitions - The equations outside the method.
    * @param iterate - The sequence that starts at the initial point, even if other initial values would determine its
    *   own.
    */
-  constructor(
-    method: readonly StatementNode[],
-    definitions: readonly StatementNode[],
-    readonly counter: string,
-    readonly iterate = 'x',
-  ) {
+  constructor(method: readonly StatementNode[], definitions: readonly StatementNode[], counter: string, iterate = 'x') {
+    this.counter = counter;
+    this.iterate = iterate;
     const lines = [...linesOf(method, true), ...linesOf(definitions, false)];
     this.hasSuperscripts = lines.some(({ target, isOfMethod }) => isOfMethod && target.kind === 'power');
     for (const line of lines.filter((line) => !this.addRule(line))) {

@@ -1,12 +1,12 @@
 /** Builds the scope in which the formulas of a theorem are checked. */
 
-import { HORIZON, literal, NOW, NOWHERE, reference, TIME, variable } from '../ir/build.js';
-import type { Expr, Notation, Type, Variable } from '../ir/nodes.js';
-import { plus } from '../ir/traverse.js';
-import { rootScope } from './expression.js';
-import { typeOfSizes } from './operators.js';
-import { DEFAULT_NOTATION, problemScope } from './prelude.js';
-import type { Binding, Context, Scope } from './scope.js';
+import { HORIZON, literal, NOW, NOWHERE, reference, TIME, variable } from '../ir/build.ts';
+import type { Expr, Notation, Type, Variable } from '../ir/nodes.ts';
+import { plus } from '../ir/traverse.ts';
+import { rootScope } from './expression.ts';
+import { typeOfSizes } from './operators.ts';
+import { DEFAULT_NOTATION, problemScope } from './prelude.ts';
+import type { Binding, Context, Scope } from './scope.ts';
 
 const declare = (scope: Scope, variables: readonly Variable[], isSequence = false): Scope => {
   for (const variable of variables) scope.declare(variable.name, { variables: [variable], isSequence });

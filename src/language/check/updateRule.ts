@@ -1,11 +1,11 @@
 /** Checks the lines of a method. The symbols that they leave open become its parameters. */
 
-import { append } from '../../common/arrays.js';
-import { COUNT, COUNTER, literal, NOW, POINT, reference, TIME, variable } from '../ir/build.js';
-import type { Expr, Notation, Reference, Statement, Type, UpdateRule, Variable } from '../ir/nodes.js';
-import { markRandomVariables } from '../ir/randomness.js';
-import { withoutRows } from '../ir/rewrites.js';
-import { withRunningTotals } from '../ir/runningTotals.js';
+import { append } from '../../common/arrays.ts';
+import { COUNT, COUNTER, literal, NOW, POINT, reference, TIME, variable } from '../ir/build.ts';
+import type { Expr, Notation, Reference, Statement, Type, UpdateRule, Variable } from '../ir/nodes.ts';
+import { markRandomVariables } from '../ir/randomness.ts';
+import { withoutRows } from '../ir/rewrites.ts';
+import { withRunningTotals } from '../ir/runningTotals.ts';
 import {
   allStatements,
   constantIndex,
@@ -25,21 +25,21 @@ import {
   substitute,
   targetsOf,
   timeOf,
-} from '../ir/traverse.js';
-import { allNodes, bareName, childNodes, type Node, type RuleNode, type StatementNode } from '../syntax/ast.js';
-import { adding, fail, replacing, type Span, spanText } from '../syntax/source.js';
-import { checkDistribution } from './distributions.js';
-import { ifDetermined, TypeInference } from './inference.js';
-import { markIntegers } from './integers.js';
-import { commonType, describeType, expectScalar, widen } from './operators.js';
-import { isBuiltInFunction, otherFunction } from './oracleFunctions.js';
-import { likeliestPositions, type Weights } from './positions.js';
-import { DEFAULT_NOTATION, problemScope } from './prelude.js';
-import { withRecurrencesAligned } from './recurrences.js';
-import { spellings, splitIndexSuffix } from './references.js';
-import type { Binding, Scope } from './scope.js';
-import { explicitRule, inDependencyOrder } from './shorthands.js';
-import { Start } from './start.js';
+} from '../ir/traverse.ts';
+import { allNodes, bareName, childNodes, type Node, type RuleNode, type StatementNode } from '../syntax/ast.ts';
+import { adding, fail, replacing, type Span, spanText } from '../syntax/source.ts';
+import { checkDistribution } from './distributions.ts';
+import { ifDetermined, TypeInference } from './inference.ts';
+import { markIntegers } from './integers.ts';
+import { commonType, describeType, expectScalar, widen } from './operators.ts';
+import { isBuiltInFunction, otherFunction } from './oracleFunctions.ts';
+import { likeliestPositions, type Weights } from './positions.ts';
+import { DEFAULT_NOTATION, problemScope } from './prelude.ts';
+import { withRecurrencesAligned } from './recurrences.ts';
+import { spellings, splitIndexSuffix } from './references.ts';
+import type { Binding, Scope } from './scope.ts';
+import { explicitRule, inDependencyOrder } from './shorthands.ts';
+import { Start } from './start.ts';
 import {
   type Counting,
   flattened,
@@ -51,10 +51,10 @@ import {
   symbolsOfStatement,
   type Target,
   targetNodes,
-} from './targets.js';
-import { Terms } from './terms.js';
-import { rejectRedeclared, rejectReset, validateRule } from './validateRule.js';
-import { missingWorkerRanges } from './workerRanges.js';
+} from './targets.ts';
+import { Terms } from './terms.ts';
+import { rejectRedeclared, rejectReset, validateRule } from './validateRule.ts';
+import { missingWorkerRanges } from './workerRanges.ts';
 
 /** What a theorem tells the checker of its method. */
 export interface RuleSetting {
@@ -155,14 +155,16 @@ class RuleChecker {
   /** What the current round has seen so far. */
   private assigned = new Map<Variable, Expr[]>();
   private readonly ranges = new Map<string, Expr>();
+  private readonly first: 0 | 1;
+  private readonly terms: Terms;
+  private readonly setting: RuleSetting;
+  private readonly span: Span;
 
-  constructor(
-    nodes: readonly StatementNode[],
-    private readonly first: 0 | 1,
-    private readonly terms: Terms,
-    private readonly setting: RuleSetting,
-    private readonly span: Span,
-  ) {
+  constructor(nodes: readonly StatementNode[], first: 0 | 1, terms: Terms, setting: RuleSetting, span: Span) {
+    this.first = first;
+    this.terms = terms;
+    this.setting = setting;
+    this.span = span;
     const { counter, targets: written } = readTargets(flattened(nodes), setting.notation?.counter);
     const targets = [...written.values()];
     if (

@@ -3,11 +3,11 @@
  * forever.
  */
 
-import { COUNTER } from '../ir/build.js';
-import { GenericValues } from '../ir/genericValues.js';
-import type { Expr, Reference, Statement, UpdateRule, Variable } from '../ir/nodes.js';
-import { explicitStep, objectiveTerms } from '../ir/rewrites.js';
-import { isNonNegative } from '../ir/signs.js';
+import { COUNTER } from '../ir/build.ts';
+import { GenericValues } from '../ir/genericValues.ts';
+import type { Expr, Reference, Statement, UpdateRule, Variable } from '../ir/nodes.ts';
+import { explicitStep, objectiveTerms } from '../ir/rewrites.ts';
+import { isNonNegative } from '../ir/signs.ts';
 import {
   allStatements,
   constantIndex,
@@ -26,9 +26,9 @@ import {
   subexpressions,
   targetsOf,
   timeOf,
-} from '../ir/traverse.js';
-import { bareName, type Node } from '../syntax/ast.js';
-import { adding, fail, replacing, spanText } from '../syntax/source.js';
+} from '../ir/traverse.ts';
+import { bareName, type Node } from '../syntax/ast.ts';
+import { adding, fail, replacing, spanText } from '../syntax/source.ts';
 
 /** @throws {@link FormulaError} at the first such use. */
 export function validateRule(rule: UpdateRule): void {

@@ -6,11 +6,11 @@
  * be the number of workers. So the rule gets the line `i = 1..n`.
  */
 
-import { COUNT, sampledComponent } from '../ir/build.js';
-import type { Expr, UpdateRule } from '../ir/nodes.js';
-import { allStatements, expressionsOf, isQuery, isVariable, subexpressions } from '../ir/traverse.js';
-import type { StatementNode } from '../syntax/ast.js';
-import { parseRule } from '../syntax/statements.js';
+import { COUNT, sampledComponent } from '../ir/build.ts';
+import type { Expr, UpdateRule } from '../ir/nodes.ts';
+import { allStatements, expressionsOf, isQuery, isVariable, subexpressions } from '../ir/traverse.ts';
+import type { StatementNode } from '../syntax/ast.ts';
+import { parseRule } from '../syntax/statements.ts';
 
 const selectsComponent = (part: Expr): boolean =>
   part.op === 'oracle' &&

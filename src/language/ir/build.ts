@@ -1,7 +1,7 @@
 /** Constructors of IR nodes, and the variables that every theorem has. They do not check types. */
 
-import { type Span, spanning, wholeSpan } from '../syntax/source.js';
-import type { Axis, Expr, ExprOf, OracleFunction, Primitive, Query, Reference, Role, Type, Variable } from './nodes.js';
+import { type Span, spanning, wholeSpan } from '../syntax/source.ts';
+import type { Axis, Expr, ExprOf, OracleFunction, Primitive, Query, Reference, Role, Type, Variable } from './nodes.ts';
 
 export const SCALAR: Type = { kind: 'scalar' };
 

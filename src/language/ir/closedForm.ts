@@ -1,8 +1,8 @@
 /** Recognizes closed formulas: those without a recurrence and without a matrix decomposition. */
 
-import type { Expr, Variable } from './nodes.js';
-import { isMatrixFunction } from './primitives.js';
-import { constantIndex, isApply } from './traverse.js';
+import type { Expr, Variable } from './nodes.ts';
+import { isMatrixFunction } from './primitives.ts';
+import { constantIndex, isApply } from './traverse.ts';
 
 function needsDecomposition(expr: Expr): boolean {
   if (expr.op === 'norm') return expr.norm === 'spectral' || expr.norm === 'nuclear';

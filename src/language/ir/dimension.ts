@@ -1,7 +1,7 @@
 /** Units of measurement, as products of powers of F (function value) and X (length). */
 
-import { pow } from '../../numerics/pow.js';
-import { standardSymbols, symbolInfoOf } from './symbolTable.js';
+import { pow } from '../../numerics/pow.ts';
+import { standardSymbols, symbolInfoOf } from './symbolTable.ts';
 
 /**
  * Dimensions over F (function value) and X (length), as exponents: L is F/X^2, eta is X^2/F, a pure number is neither.

@@ -1,8 +1,8 @@
 /** Substitutes definitions and function bodies for their uses. */
 
-import { apply, conditional, conjunction, literal } from './build.js';
-import type { Equation, Expr, Variable } from './nodes.js';
-import { constantIndex, isVariable, plus, rewrite } from './traverse.js';
+import { apply, conditional, conjunction, literal } from './build.ts';
+import type { Equation, Expr, Variable } from './nodes.ts';
+import { constantIndex, isVariable, plus, rewrite } from './traverse.ts';
 
 /** Replaces several variables at once. */
 const substituteAll = (expr: Expr, values: ReadonlyMap<Variable, Expr>): Expr =>

@@ -1,7 +1,7 @@
 /** The built-in scalar functions, with their unit rules and their implementations in any arithmetic. */
 
-import type { Arithmetic } from '../../numerics/arithmetic.js';
-import { noteOverflow } from '../../numerics/overflow.js';
+import type { Arithmetic } from '../../numerics/arithmetic.ts';
+import { noteOverflow } from '../../numerics/overflow.ts';
 
 /** The value of a function or an operator in any arithmetic. */
 export type Apply = <N>(A: Arithmetic<N>, ...args: N[]) => N;

@@ -1,8 +1,8 @@
 /** Tests an identity between formulas by evaluating them at one arbitrary point. */
 
-import { pow } from '../../numerics/pow.js';
-import type { Expr, Variable } from './nodes.js';
-import { keyOf } from './traverse.js';
+import { pow } from '../../numerics/pow.ts';
+import type { Expr, Variable } from './nodes.ts';
+import { keyOf } from './traverse.ts';
 
 /** Evaluates arithmetic with an arbitrary but fixed value in (0.1, 0.9) for every other subexpression. */
 export class GenericValues {

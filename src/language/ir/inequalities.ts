@@ -1,8 +1,8 @@
 /** Recognizes the limits that inequalities set on a symbol. */
 
-import { COUNTER } from './build.js';
-import type { Expr } from './nodes.js';
-import { contains, isApply, isVariable, offsetFrom } from './traverse.js';
+import { COUNTER } from './build.ts';
+import type { Expr } from './nodes.ts';
+import { contains, isApply, isVariable, offsetFrom } from './traverse.ts';
 
 export interface Inequality {
   readonly lesser: Expr;

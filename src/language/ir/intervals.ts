@@ -1,11 +1,11 @@
 /** Estimates the range of a formula from those of its symbols. Rounding is ignored, so no proof may rely on it. */
 
-import { maxOf, minOf } from '../../common/arrays.js';
-import { pow } from '../../numerics/pow.js';
-import { evaluate } from './formula.js';
-import type { Expr, ExprOf } from './nodes.js';
-import { isScalarOperation } from './scalarOperations.js';
-import { contains, isApply, isQuery } from './traverse.js';
+import { maxOf, minOf } from '../../common/arrays.ts';
+import { pow } from '../../numerics/pow.ts';
+import { evaluate } from './formula.ts';
+import type { Expr, ExprOf } from './nodes.ts';
+import { isScalarOperation } from './scalarOperations.ts';
+import { contains, isApply, isQuery } from './traverse.ts';
 
 export type Interval = readonly [low: number, high: number];
 

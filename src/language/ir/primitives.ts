@@ -1,6 +1,6 @@
 /** The names of the built-in functions, and the type rules of those that take a vector or a matrix as a whole. */
 
-import type { functions } from './functions.js';
+import type { functions } from './functions.ts';
 
 /** The names under which formulas call the oracles that belong to no function. */
 export const ORACLE_NAMES: Readonly<Partial<Record<string, string>>> = {

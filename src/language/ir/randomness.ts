@@ -24,8 +24,8 @@
  *     b_2    reads b_1 + z_1          true
  */
 
-import { literal } from './build.js';
-import type { Equation, Expr, Reference, Statement, UpdateRule, Variable } from './nodes.js';
+import { literal } from './build.ts';
+import type { Equation, Expr, Reference, Statement, UpdateRule, Variable } from './nodes.ts';
 import {
   constantIndex,
   contains,
@@ -35,7 +35,7 @@ import {
   substitute,
   targetsOf,
   timeOf,
-} from './traverse.js';
+} from './traverse.ts';
 
 /** Tests for a draw, or for a query that an oracle may answer at random. */
 export const isDraw = (expr: Expr): boolean =>

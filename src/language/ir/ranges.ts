@@ -20,10 +20,10 @@
  * a_0, but `sum_{j<=n} u_j` has no u_0 to include.
  */
 
-import { append, maxOf } from '../../common/arrays.js';
-import { COUNT, reference } from './build.js';
-import type { Axis, Expr, ExprOf, Variable } from './nodes.js';
-import { isLiteral, isSame, offsetFrom, sizesOf, subexpressions } from './traverse.js';
+import { append, maxOf } from '../../common/arrays.ts';
+import { COUNT, reference } from './build.ts';
+import type { Axis, Expr, ExprOf, Variable } from './nodes.ts';
+import { isLiteral, isSame, offsetFrom, sizesOf, subexpressions } from './traverse.ts';
 
 /** A subscript `index + offset` on an axis. */
 interface Use extends Axis {

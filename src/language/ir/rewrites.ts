@@ -3,8 +3,8 @@
  * minima.
  */
 
-import { apply, literal, oracle, oracleIndices, reference, variable } from './build.js';
-import type { Expr, ExprOf, Reference, Statement, Variable } from './nodes.js';
+import { apply, literal, oracle, oracleIndices, reference, variable } from './build.ts';
+import type { Expr, ExprOf, Reference, Statement, Variable } from './nodes.ts';
 import {
   allStatements,
   constantIndex,
@@ -21,7 +21,7 @@ import {
   squaredNormOf,
   subexpressions,
   substitute,
-} from './traverse.js';
+} from './traverse.ts';
 
 const times = (a: Expr, b: Expr): Expr => (isLiteral(a, 1) ? b : isLiteral(b, 1) ? a : apply('multiply', [a, b]));
 

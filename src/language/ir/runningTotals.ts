@@ -2,9 +2,9 @@
  * Replaces the sums of an update rule over past iterations, such as that of AdaGrad, by variables that accumulate them.
  */
 
-import { apply, COUNTER, conditional, literal, NOW, reference, TIME, variable } from './build.js';
-import type { Expr, ExprOf, Statement, Variable } from './nodes.js';
-import { isOfRun } from './time.js';
+import { apply, COUNTER, conditional, literal, NOW, reference, TIME, variable } from './build.ts';
+import type { Expr, ExprOf, Statement, Variable } from './nodes.ts';
+import { isOfRun } from './time.ts';
 import {
   constantIndex,
   freeVariables,
@@ -16,7 +16,7 @@ import {
   references,
   rewrite,
   substitute,
-} from './traverse.js';
+} from './traverse.ts';
 
 const OPERATIONS = { sum: 'add', mean: 'add', min: 'min', max: 'max' } as const;
 

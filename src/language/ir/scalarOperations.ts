@@ -1,9 +1,9 @@
 /** The value of each entrywise primitive in any arithmetic. A condition has the value 1 or 0. */
 
-import type { Arithmetic } from '../../numerics/arithmetic.js';
-import { type Apply, isScalarFunction, scalarFunction } from './functions.js';
-import type { Expr, Primitive } from './nodes.js';
-import { isScalar, squaredNormOf } from './traverse.js';
+import type { Arithmetic } from '../../numerics/arithmetic.ts';
+import { type Apply, isScalarFunction, scalarFunction } from './functions.ts';
+import type { Expr, Primitive } from './nodes.ts';
+import { isScalar, squaredNormOf } from './traverse.ts';
 
 export const isTrue = <N>(A: Arithmetic<N>, value: N): boolean => A.compare(value, A.of(0)) !== 0;
 

@@ -1,10 +1,10 @@
 /** Moves a claim in time, so that everything it refers to exists after k iterations. */
 
-import { maxOf } from '../../common/arrays.js';
-import { fail, spanText } from '../syntax/source.js';
-import { apply, COUNTER, conjunction, HORIZON, literal, NOW, reference } from './build.js';
-import type { Expr, Reference } from './nodes.js';
-import { availableAfter, earliestUses, isOfRun } from './time.js';
+import { maxOf } from '../../common/arrays.ts';
+import { fail, spanText } from '../syntax/source.ts';
+import { apply, COUNTER, conjunction, HORIZON, literal, NOW, reference } from './build.ts';
+import type { Expr, Reference } from './nodes.ts';
+import { availableAfter, earliestUses, isOfRun } from './time.ts';
 import {
   conjuncts,
   constantIndex,
@@ -19,7 +19,7 @@ import {
   rewrite,
   substitute,
   timeOf,
-} from './traverse.js';
+} from './traverse.ts';
 
 export interface Schedule {
   /** Moves one part of the claim. */

@@ -1,8 +1,8 @@
 /** Compares expressions that were checked separately, such as a user's quantity and a measure of the library. */
 
-import type { Expr, Variable } from './nodes.js';
-import { coversAll } from './ranges.js';
-import { boundBy, isApply, isLiteral, isScalar, labelledKey } from './traverse.js';
+import type { Expr, Variable } from './nodes.ts';
+import { coversAll } from './ranges.ts';
+import { boundBy, isApply, isLiteral, isScalar, labelledKey } from './traverse.ts';
 
 const shapes = new WeakMap<Expr, string>();
 

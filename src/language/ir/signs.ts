@@ -1,8 +1,8 @@
 /** Finds the expressions that are never negative. */
 
-import { apply } from './build.js';
-import type { Expr, Statement, Variable } from './nodes.js';
-import { allStatements, isApply, isLiteral, isQuery, isSame } from './traverse.js';
+import { apply } from './build.ts';
+import type { Expr, Statement, Variable } from './nodes.ts';
+import { allStatements, isApply, isLiteral, isQuery, isSame } from './traverse.ts';
 
 export interface KnownSigns {
   /** The functions that are assumed to be convex. */

@@ -1,13 +1,13 @@
 /** Solves a scalar equation for an unknown that occurs once, by inverting each operation. */
 
-import { pow } from '../../numerics/pow.js';
-import { formulaText } from '../print/formula.js';
-import { fail } from '../syntax/source.js';
-import { NOWHERE, SCALAR } from './build.js';
-import type { Values } from './formula.js';
-import { evaluate, hasPlaceholder } from './formula.js';
-import type { Expr, Primitive } from './nodes.js';
-import { isApply } from './traverse.js';
+import { pow } from '../../numerics/pow.ts';
+import { formulaText } from '../print/formula.ts';
+import { fail } from '../syntax/source.ts';
+import { NOWHERE, SCALAR } from './build.ts';
+import type { Values } from './formula.ts';
+import { evaluate, hasPlaceholder } from './formula.ts';
+import type { Expr, Primitive } from './nodes.ts';
+import { isApply } from './traverse.ts';
 
 /** The formula `?`. */
 export const UNKNOWN: Expr = { op: 'placeholder', isSchedule: false, args: [], type: SCALAR, span: NOWHERE };

@@ -1,10 +1,10 @@
 /** Solves inequalities for a symbol. A solution may be wrong where a factor is 0, so no proof may rely on it. */
 
-import { apply, literal } from './build.js';
-import { type Inequality, isBareSymbol, type Limit, usesSymbol } from './inequalities.js';
-import { constantValue, type Intervals, intervalOf, REALS, signOf } from './intervals.js';
-import type { Expr, ExprOf } from './nodes.js';
-import { isApply, isLiteral } from './traverse.js';
+import { apply, literal } from './build.ts';
+import { type Inequality, isBareSymbol, type Limit, usesSymbol } from './inequalities.ts';
+import { constantValue, type Intervals, intervalOf, REALS, signOf } from './intervals.ts';
+import type { Expr, ExprOf } from './nodes.ts';
+import { isApply, isLiteral } from './traverse.ts';
 
 /**
  * Turns `eta*L <= 1` into the limit 1/L of eta, and `|h| < 1` into two limits of h.

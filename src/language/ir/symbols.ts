@@ -3,7 +3,7 @@
  * in the tables of values then has a prime, and its name stays as it is.
  */
 
-import type { Variable } from './nodes.js';
+import type { Variable } from './nodes.ts';
 
 /** The measures that the engines recognize by their symbol. */
 const MEASURES = [

@@ -1,9 +1,9 @@
 /** Finds out after how many iterations all the values that an expression refers to exist. */
 
-import { maxOf } from '../../common/arrays.js';
-import { COUNTER, HORIZON } from './build.js';
-import { valueAt } from './expand.js';
-import type { Expr, ExprOf, Reference } from './nodes.js';
+import { maxOf } from '../../common/arrays.ts';
+import { COUNTER, HORIZON } from './build.ts';
+import { valueAt } from './expand.ts';
+import type { Expr, ExprOf, Reference } from './nodes.ts';
 import {
   constantIndex,
   contains,
@@ -16,7 +16,7 @@ import {
   references,
   substitute,
   timeOf,
-} from './traverse.js';
+} from './traverse.ts';
 
 /** The latest and the earliest iterations that an expression needs. An offset is -Infinity if there is no such use. */
 export interface Availability {

@@ -1,11 +1,11 @@
 /** Puts the expectation, the probability or the limit of a claim back into its formula. */
 
-import type { CheckedClaim } from '../check/claim.js';
-import { parseFormula } from '../check/formula.js';
-import { apply, literal, NOW, SCALAR } from '../ir/build.js';
-import { operation, symbolic } from '../ir/formula.js';
-import type { Expr } from '../ir/nodes.js';
-import { isApply, isEvent, isLiteral, plus } from '../ir/traverse.js';
+import type { CheckedClaim } from '../check/claim.ts';
+import { parseFormula } from '../check/formula.ts';
+import { apply, literal, NOW, SCALAR } from '../ir/build.ts';
+import { operation, symbolic } from '../ir/formula.ts';
+import type { Expr } from '../ir/nodes.ts';
+import { isApply, isEvent, isLiteral, plus } from '../ir/traverse.ts';
 
 /** @param given - The iteration on which the expectation is conditional. */
 const statistic = (name: 'expectation' | 'probability', of: Expr, given: readonly Expr[] = []): Expr => ({

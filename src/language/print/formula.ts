@@ -1,11 +1,11 @@
 /** Prints the scalar formulas of the engines as text, in the user's symbols. */
 
-import { DEFAULT_NOTATION } from '../check/prelude.js';
-import { COUNTER, reference } from '../ir/build.js';
-import { unfold } from '../ir/formula.js';
-import type { Expr, Notation } from '../ir/nodes.js';
-import { isApply, isLiteral, isVariable, plus, rewrite, timeOf } from '../ir/traverse.js';
-import { TextPrinter } from './text.js';
+import { DEFAULT_NOTATION } from '../check/prelude.ts';
+import { COUNTER, reference } from '../ir/build.ts';
+import { unfold } from '../ir/formula.ts';
+import type { Expr, Notation } from '../ir/nodes.ts';
+import { isApply, isLiteral, isVariable, plus, rewrite, timeOf } from '../ir/traverse.ts';
+import { TextPrinter } from './text.ts';
 
 /**
  * Prints a scalar formula. The result can be read again in the scope of its theorem.

@@ -1,8 +1,8 @@
 /** The building blocks of the LaTeX printers: names, operators, and the brackets that their precedence requires. */
 
-import { GREEK } from '../../common/greek.js';
-import { ownValue } from '../../common/records.js';
-import { standardSymbols, symbolInfoOf } from '../ir/symbolTable.js';
+import { GREEK } from '../../common/greek.ts';
+import { ownValue } from '../../common/records.ts';
+import { standardSymbols, symbolInfoOf } from '../ir/symbolTable.ts';
 
 /** An operand gets brackets if its precedence is lower than its position requires. */
 export const PRECEDENCE = {

@@ -1,9 +1,9 @@
 /** Typesets a formula that is shown but never evaluated, such as a line of a proof sketch. It is not checked. */
 
-import { type Binder, bareName, COORDINATE, type NameNode, type Node, type NodeOf, ungrouped } from '../syntax/ast.js';
-import { fail } from '../syntax/source.js';
-import * as layout from './latexLayout.js';
-import { atom, type Fragment, nameLatex, PRECEDENCE } from './latexLayout.js';
+import { type Binder, bareName, COORDINATE, type NameNode, type Node, type NodeOf, ungrouped } from '../syntax/ast.ts';
+import { fail } from '../syntax/source.ts';
+import * as layout from './latexLayout.ts';
+import { atom, type Fragment, nameLatex, PRECEDENCE } from './latexLayout.ts';
 
 export interface SyntaxOptions {
   /** Tests whether a name is a vector. Bars around a vector are a norm. */
@@ -24,12 +24,16 @@ export const latexOfSyntax = (node: Node, options: SyntaxOptions = {}): string =
   new SyntaxPrinter(options, false, new Set()).print(node).text;
 
 class SyntaxPrinter {
+  private readonly options: SyntaxOptions;
+  private readonly isSmall: boolean;
+  private readonly iterations: ReadonlySet<string>;
+
   /** @param iterations - The indices of the enclosing sums that have an upper limit. */
-  constructor(
-    private readonly options: SyntaxOptions,
-    private readonly isSmall: boolean,
-    private readonly iterations: ReadonlySet<string>,
-  ) {}
+  constructor(options: SyntaxOptions, isSmall: boolean, iterations: ReadonlySet<string>) {
+    this.options = options;
+    this.isSmall = isSmall;
+    this.iterations = iterations;
+  }
 
   private small = (node: Node): string => new SyntaxPrinter(this.options, true, this.iterations).print(node).text;
 

@@ -1,8 +1,8 @@
 /** Writes iterations, the initial point and tables of values in the user's symbols. */
 
-import { DEFAULT_NOTATION } from '../check/prelude.js';
-import type { Notation } from '../ir/nodes.js';
-import { symbolFor, userName } from '../ir/symbols.js';
+import { DEFAULT_NOTATION } from '../check/prelude.ts';
+import type { Notation } from '../ir/nodes.ts';
+import { symbolFor, userName } from '../ir/symbols.ts';
 
 /** Returns the field `notation` of a result, which is left out if it is the default. */
 export const notationField = (notation: Notation | undefined): { readonly notation?: Notation } =>

@@ -1,11 +1,11 @@
 /** Prints the hypotheses of a statement. A lower and an upper limit of one symbol are joined to an interval. */
 
-import { NOW, reference } from '../ir/build.js';
-import { directLimit, type Limit, trendOf } from '../ir/inequalities.js';
-import type { Expr } from '../ir/nodes.js';
-import type { Hypotheses, Hypothesis, Sort } from '../ir/statement.js';
-import { userName } from '../ir/symbols.js';
-import { constantIndex, contains, isScalar } from '../ir/traverse.js';
+import { NOW, reference } from '../ir/build.ts';
+import { directLimit, type Limit, trendOf } from '../ir/inequalities.ts';
+import type { Expr } from '../ir/nodes.ts';
+import type { Hypotheses, Hypothesis, Sort } from '../ir/statement.ts';
+import { userName } from '../ir/symbols.ts';
+import { constantIndex, contains, isScalar } from '../ir/traverse.ts';
 
 type Print = (expr: Expr) => string;
 

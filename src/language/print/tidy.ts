@@ -1,8 +1,8 @@
 /** Simplifies the appearance of an expression after others were substituted into it. */
 
-import { apply, COUNTER, literal, SCALAR } from '../ir/build.js';
-import type { Expr } from '../ir/nodes.js';
-import { constantIndex, isApply, isScalar, isVariable, plus, rewrite, splitOffset } from '../ir/traverse.js';
+import { apply, COUNTER, literal, SCALAR } from '../ir/build.ts';
+import type { Expr } from '../ir/nodes.ts';
+import { constantIndex, isApply, isScalar, isVariable, plus, rewrite, splitOffset } from '../ir/traverse.ts';
 
 const isInteger = (expr: Expr): boolean => expr.op === 'literal' && /^\d+$/.test(expr.digits);
 

@@ -1,6 +1,6 @@
 /** The syntax tree. It records what was written; the checker decides what each name and operator means. */
 
-import { fail, type Span } from './source.js';
+import { fail, type Span } from './source.ts';
 
 /**
  * A part of a text, with its position. `g(x)` in the rule of SGD is

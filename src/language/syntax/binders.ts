@@ -1,8 +1,8 @@
 /** Converts the conditions under a sum, such as `0 <= j < k`, to its index and limits. */
 
-import { type Binder, inclusiveLimit, type NameNode, type Node, type NodeOf } from './ast.js';
-import { expectWholeSet } from './sets.js';
-import { fail } from './source.js';
+import { type Binder, inclusiveLimit, type NameNode, type Node, type NodeOf } from './ast.ts';
+import { expectWholeSet } from './sets.ts';
+import { fail } from './source.ts';
 
 const HINT = 'Write sum_i, sum_{i,j}, sum_{j<k}, sum_{0<=j<k} or sum_{j=1}^{k}.';
 

@@ -1,6 +1,6 @@
 /** The LaTeX commands that formulas can use. Any other command is rejected. */
 
-import { GREEK } from '../../common/greek.js';
+import { GREEK } from '../../common/greek.ts';
 
 const list = (text: string): string[] => text.split(' ');
 

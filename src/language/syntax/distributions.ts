@@ -1,9 +1,9 @@
 /** Parses the right side of `~`. */
 
-import { bareName, type DistributionNode, type Node } from './ast.js';
-import type { ExpressionParser } from './parser.js';
-import { parseArguments, parseInterval, parseSizes, rangeEnd } from './sets.js';
-import { fail } from './source.js';
+import { bareName, type DistributionNode, type Node } from './ast.ts';
+import type { ExpressionParser } from './parser.ts';
+import { parseArguments, parseInterval, parseSizes, rangeEnd } from './sets.ts';
+import { fail } from './source.ts';
 
 /** Names of the uniform distribution on a set. */
 const UNIFORM = ['uniform', 'Uniform', 'Unif', 'unif', 'U', 'Ucal'];

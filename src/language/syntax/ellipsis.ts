@@ -12,8 +12,8 @@ import {
   replaceNodes,
   structureOf,
   ungrouped,
-} from './ast.js';
-import { fail, type Span } from './source.js';
+} from './ast.ts';
+import { fail, type Span } from './source.ts';
 
 /**
  * Returns the pairs of subscripts and superscripts in which two terms differ, or undefined if they differ in anything

@@ -1,6 +1,6 @@
 /** Reads the gradient on a numbered example, `∇f(w_t; z_{i_t})`, as that of a component, `∇f_{i_t}(w_t)`. */
 
-import { type Node, replaceNodes, type StatementNode, ungrouped } from './ast.js';
+import { type Node, replaceNodes, type StatementNode, ungrouped } from './ast.ts';
 
 /** The example z must be data, and so no variable of the rule. Its index is drawn, or is the usual i_t. */
 export function withExamplesAsComponents(statements: readonly StatementNode[]): readonly StatementNode[] {

@@ -1,7 +1,7 @@
 /** Rejects sums, products and maxima whose extent is ambiguous, such as `prod_i a_i*c` and `a/sum_j b_j*c`. */
 
-import { type Binder, childNodes, type Node, type NodeOf } from './ast.js';
-import { fail } from './source.js';
+import { type Binder, childNodes, type Node, type NodeOf } from './ast.ts';
+import { fail } from './source.ts';
 
 /** Rejects a reduction that ends with a factor whose value differs inside and outside of it. */
 export function expectClearBody(reduction: NodeOf<'reduce'>): void {

@@ -5,11 +5,11 @@
  * a subscript or a superscript.
  */
 
-import { append } from '../../common/arrays.js';
-import { ownValue } from '../../common/records.js';
-import { bareName, type Node, type NodeOf, nameNode, type SetNode } from './ast.js';
-import { fail, type Span } from './source.js';
-import type { TokenStream } from './tokenStream.js';
+import { append } from '../../common/arrays.ts';
+import { ownValue } from '../../common/records.ts';
+import { bareName, type Node, type NodeOf, nameNode, type SetNode } from './ast.ts';
+import { fail, type Span } from './source.ts';
+import type { TokenStream } from './tokenStream.ts';
 
 /** The part of the expression parser that sets need. */
 interface ExpressionParser {

@@ -1,7 +1,7 @@
 /** Source text, positions in it, and the error that points at a position. */
 
-import type { ListField, Suggestion } from '../../common/edits.js';
-import { type ErrorFacts, FormulaError } from '../../common/errors.js';
+import type { ListField, Suggestion } from '../../common/edits.ts';
+import { type ErrorFacts, FormulaError } from '../../common/errors.ts';
 
 /** The text of one formula. */
 export interface Source {

@@ -1,9 +1,9 @@
 /** Derives a theorem with other parameters, or with the changes of a mutant or an ablation. */
 
-import { DefinitionError } from '../../common/errors.js';
-import { numeralValue, operation, symbolic } from '../../language/ir/formula.js';
-import type { Hypotheses, Hypothesis, Sort } from '../../language/ir/statement.js';
-import type { Change, Theorem } from './theorem.js';
+import { DefinitionError } from '../../common/errors.ts';
+import { numeralValue, operation, symbolic } from '../../language/ir/formula.ts';
+import type { Hypotheses, Hypothesis, Sort } from '../../language/ir/statement.ts';
+import type { Change, Theorem } from './theorem.ts';
 
 /** Returns the statement that some parameters follow their rules. */
 export function statementOfRules(rules: Theorem['parameters']): Hypotheses {

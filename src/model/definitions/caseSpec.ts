@@ -1,11 +1,11 @@
 /** Test cases that a theorem names: its worst cases, counterexamples and examples. */
 
-import { append } from '../../common/arrays.js';
-import { DefinitionError, formatValue } from '../../common/errors.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { AXES } from '../problems/assumption.js';
-import type { ScenarioInstance } from '../problems/scenario.js';
-import type { DeclaredCase } from './theorem.js';
+import { append } from '../../common/arrays.ts';
+import { DefinitionError, formatValue } from '../../common/errors.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { AXES } from '../problems/assumption.ts';
+import type { ScenarioInstance } from '../problems/scenario.ts';
+import type { DeclaredCase } from './theorem.ts';
 
 /** Values by symbol: parameters, the horizon T, and constants that override those of the problem. */
 export type Values = Readonly<Record<string, number>>;

@@ -1,12 +1,12 @@
 /** A claim: a relation between two formulas, and the sense in which it holds. */
 
-import type { CheckedClaim, Sense } from '../../language/check/claim.js';
-import { unfold } from '../../language/ir/formula.js';
-import type { Expr, Notation } from '../../language/ir/nodes.js';
-import { isApply, isLiteral } from '../../language/ir/traverse.js';
-import type { Requirement } from '../problems/assumption.js';
-import type { Proof } from './proof.js';
-import type { DeclaredStanding } from './standing.js';
+import type { CheckedClaim, Sense } from '../../language/check/claim.ts';
+import { unfold } from '../../language/ir/formula.ts';
+import type { Expr, Notation } from '../../language/ir/nodes.ts';
+import { isApply, isLiteral } from '../../language/ir/traverse.ts';
+import type { Requirement } from '../problems/assumption.ts';
+import type { Proof } from './proof.ts';
+import type { DeclaredStanding } from './standing.ts';
 
 /**
  * In which sense a claim holds.

@@ -1,7 +1,7 @@
 /** The type of a measure: a quantity of a run that claims are about. */
 
-import type { Expr } from '../../language/ir/nodes.js';
-import type { Observer, Read, RunView } from './methodContext.js';
+import type { Expr } from '../../language/ir/nodes.ts';
+import type { Observer, Read, RunView } from './methodContext.ts';
 
 /**
  * A measured quantity, with its symbol in formulas, its unit, and the code that computes it. F is the unit of f:

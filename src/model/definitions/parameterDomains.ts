@@ -10,12 +10,12 @@
  * A refusal needs a value outside the domain. Interval arithmetic would also refuse b = h/(1 + h) for h > 0.
  */
 
-import { DefinitionError, InstanceError } from '../../common/errors.js';
-import { evaluate, freeSymbols } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { type BoundMethod, type Method, parameterFormula } from './method.js';
-import { endValue } from './parameterRules.js';
-import type { ParameterRule, Theorem } from './theorem.js';
+import { DefinitionError, InstanceError } from '../../common/errors.ts';
+import { evaluate, freeSymbols } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { type BoundMethod, type Method, parameterFormula } from './method.ts';
+import { endValue } from './parameterRules.ts';
+import type { ParameterRule, Theorem } from './theorem.ts';
 
 /** Parses an interval whose ends are numerals or infinite. Returns undefined for any other text. */
 export function parseDomain(text = '') {

@@ -4,14 +4,14 @@
  * If a rule only says what tests draw, its `hypothesis` is the wider rule for which the theorem is claimed.
  */
 
-import { DefinitionError } from '../../common/errors.js';
-import { parseFormula } from '../../language/check/formula.js';
-import { evaluate, freeSymbols, numeralValue } from '../../language/ir/formula.js';
-import type { Expr, Notation } from '../../language/ir/nodes.js';
-import { isApply } from '../../language/ir/traverse.js';
-import { formulaText } from '../../language/print/formula.js';
-import { pow } from '../../numerics/pow.js';
-import type { ParameterRule } from './theorem.js';
+import { DefinitionError } from '../../common/errors.ts';
+import { parseFormula } from '../../language/check/formula.ts';
+import { evaluate, freeSymbols, numeralValue } from '../../language/ir/formula.ts';
+import type { Expr, Notation } from '../../language/ir/nodes.ts';
+import { isApply } from '../../language/ir/traverse.ts';
+import { formulaText } from '../../language/print/formula.ts';
+import { pow } from '../../numerics/pow.ts';
+import type { ParameterRule } from './theorem.ts';
 
 /**
  * Parses a rule: an interval '(0, 2/L]', the integers '1..6', a set '{0.1, 0.5}', or else a formula that computes the

@@ -13,9 +13,9 @@
  *     claim        regret_k <= ... when k >= 1
  */
 
-import type { CheckedClaim } from '../../language/check/claim.js';
-import type { Expr, Reference, Statement } from '../../language/ir/nodes.js';
-import type { Method } from './method.js';
+import type { CheckedClaim } from '../../language/check/claim.ts';
+import type { Expr, Reference, Statement } from '../../language/ir/nodes.ts';
+import type { Method } from './method.ts';
 
 /** `text` is the part in the formula language. It has the names that tell the symbols of a theorem apart. */
 export type Part = { readonly text: string } & (MethodPart | HypothesisPart | DefinitionPart | ClaimPart | Remark);

@@ -1,6 +1,6 @@
 /** The standing of a claim: published, attributed, proved by machine, derived in writing, or only conjectured. */
-import type { Proof } from './proof.js';
-import { citation, type Work } from './reference.js';
+import type { Proof } from './proof.ts';
+import { citation, type Work } from './reference.ts';
 
 /** A claim that a work states. It is 'published' if we have seen it there, and otherwise 'attributed'. */
 interface CitedStanding {

@@ -1,8 +1,8 @@
 /** The built-in assumptions: the export `someName` of a file in `assumptions/` has the name some-name. */
 
-import { kebabCase } from '../../common/definitions.js';
-import { type Assumption, definedAssumptions } from '../problems/assumption.js';
-import { files } from './assumptions/files.generated.js';
+import { kebabCase } from '../../common/definitions.ts';
+import { type Assumption, definedAssumptions } from '../problems/assumption.ts';
+import { files } from './assumptions/files.generated.ts';
 
 /** All assumptions by the name of their property. */
 export const assumptions: Readonly<Record<string, Assumption>> = Object.fromEntries(

@@ -8,7 +8,7 @@
  * In every inequality, x is the point at which the gradient is taken, and t is a number.
  */
 
-import { type Requirement, requirement } from '../problems/assumption.js';
+import { type Requirement, requirement } from '../problems/assumption.ts';
 
 export interface DerivedCondition {
   /** The name in a proof. Of several conditions with one name, the first whose assumptions hold is meant. */

@@ -6,26 +6,26 @@
  * a named function or operator. Without one, the target is f.
  */
 
-import { Definitions } from '../../common/definitions.js';
-import { DefinitionError } from '../../common/errors.js';
-import type { CheckedCondition } from '../../language/check/condition.js';
-import { checkCondition, START } from '../../language/check/condition.js';
-import { parseFormula } from '../../language/check/formula.js';
-import { apply, literal } from '../../language/ir/build.js';
-import { isPure, showDimension } from '../../language/ir/dimension.js';
-import { symbolic } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { symbolFor } from '../../language/ir/symbols.js';
-import { contains, isQuery, mentions } from '../../language/ir/traverse.js';
-import { nameLatex } from '../../language/print/latexLayout.js';
-import type { Stream } from '../../numerics/random.js';
-import type { BoundDirection } from './conditions/constants.js';
-import { directionOf, impliedUnit } from './conditions/constants.js';
-import { mapConditionIn, withoutMap } from './conditions/linearMaps.js';
-import { conditionsLatex, conditionText } from './conditions/print.js';
-import { aboutObjective } from './conditions/targets.js';
-import type { Rule } from './facts.js';
-import type { ProblemSetup } from './problemSetup.js';
+import { Definitions } from '../../common/definitions.ts';
+import { DefinitionError } from '../../common/errors.ts';
+import type { CheckedCondition } from '../../language/check/condition.ts';
+import { checkCondition, START } from '../../language/check/condition.ts';
+import { parseFormula } from '../../language/check/formula.ts';
+import { apply, literal } from '../../language/ir/build.ts';
+import { isPure, showDimension } from '../../language/ir/dimension.ts';
+import { symbolic } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { symbolFor } from '../../language/ir/symbols.ts';
+import { contains, isQuery, mentions } from '../../language/ir/traverse.ts';
+import { nameLatex } from '../../language/print/latexLayout.ts';
+import type { Stream } from '../../numerics/random.ts';
+import type { BoundDirection } from './conditions/constants.ts';
+import { directionOf, impliedUnit } from './conditions/constants.ts';
+import { mapConditionIn, withoutMap } from './conditions/linearMaps.ts';
+import { conditionsLatex, conditionText } from './conditions/print.ts';
+import { aboutObjective } from './conditions/targets.ts';
+import type { Rule } from './facts.ts';
+import type { ProblemSetup } from './problemSetup.ts';
 
 /** The components of a problem setup. Each has its own scenarios and assumptions. */
 export const AXES = ['objective', 'noise', 'network', 'compressor'] as const;

@@ -3,11 +3,11 @@
  * and `constants: { mu: 0.1 }`, they are `{ pl: [0.1], smooth: [1], minimizer: [] }`.
  */
 
-import { DefinitionError, formatValue } from '../../common/errors.js';
-import { userName } from '../../language/ir/symbols.js';
-import type { Requirement } from './assumption.js';
-import type { Facts } from './facts.js';
-import type { Noise, Problem } from './problem.js';
+import { DefinitionError, formatValue } from '../../common/errors.ts';
+import { userName } from '../../language/ir/symbols.ts';
+import type { Requirement } from './assumption.ts';
+import type { Facts } from './facts.ts';
+import type { Noise, Problem } from './problem.ts';
 
 /** The values of the symbols in `satisfies`, such as `{ mu: 0.1, L: 1 }`. */
 export type Constants = Readonly<Record<string, number>>;

@@ -1,8 +1,8 @@
 /** Turns generated instances into degenerate ones, which random sampling almost never produces. */
 
-import { InstanceError } from '../../common/errors.js';
-import type { Stream } from '../../numerics/random.js';
-import type { GeneratorForm, InstanceGenerator } from './generators.js';
+import { InstanceError } from '../../common/errors.ts';
+import type { Stream } from '../../numerics/random.ts';
+import type { GeneratorForm, InstanceGenerator } from './generators.ts';
 
 /** An instance. `exceedsTestRange` is set if it exceeds the sizes or ranges that the generator draws from. */
 export interface EdgeCase<T> {

@@ -1,7 +1,7 @@
 /** The directions of the error of an inexact gradient. */
 
-import type { Stream } from '../../numerics/random.js';
-import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import type { Stream } from '../../numerics/random.ts';
+import type { Field, Scalar } from '../../numerics/spaces/space.ts';
 
 /** The worst errors shorten, lengthen or rotate the gradient. */
 export const ERRORS = ['short', 'long', 'rotated', 'random'] as const;

@@ -2,7 +2,7 @@
  * Validates the shapes of the arguments of a building block. A short list would otherwise give NaN in some later run.
  */
 
-import { DefinitionError } from '../../common/errors.js';
+import { DefinitionError } from '../../common/errors.ts';
 
 /** @throws DefinitionError unless the list has this length. */
 export function expectLength(where: string, list: readonly unknown[], length: number): void {

@@ -4,9 +4,9 @@
  */
 
 import * as fc from 'fast-check';
-import { DefinitionError, formatValue, InstanceError } from '../../common/errors.js';
-import { drawOne } from '../../numerics/draws.js';
-import type { Stream } from '../../numerics/random.js';
+import { DefinitionError, formatValue, InstanceError } from '../../common/errors.ts';
+import { drawOne } from '../../numerics/draws.ts';
+import type { Stream } from '../../numerics/random.ts';
 
 /**
  * Describes the instances of a scenario: plain JSON that can be drawn, validated, perturbed by the search, shrunk and
@@ -78,12 +78,11 @@ export function checkHypotheses<T>(generator: InstanceGenerator<T>, value: unkno
 
 /** A value that a generator does not accept. */
 export class RejectedValue extends InstanceError {
-  constructor(
-    where: string,
-    readonly expected: string,
-    received: string,
-  ) {
+  readonly expected: string;
+
+  constructor(where: string, expected: string, received: string) {
     super({ where, expected, received });
+    this.expected = expected;
     this.name = InstanceError.name;
   }
 }

@@ -1,13 +1,13 @@
 /** The type of a concrete optimization problem, with its optional oracles. */
 
-import * as definitions from './oracles/index.generated.js';
-import type { ProblemData } from './problemData.js';
-import type { Part, ProvidedParts } from './problemPart.js';
+import * as definitions from './oracles/index.generated.ts';
+import type { ProblemData } from './problemData.ts';
+import type { Part, ProvidedParts } from './problemPart.ts';
 
-export type { Losses } from './oracles/losses.js';
-export { OPERATOR_NAMES, type Operator, type OperatorName } from './oracles/operators.js';
-export type { Proximal } from './oracles/proximal.js';
-export type { Compressor, FieldFunction, FloatFunction, Network, Noise, Objective } from './problemData.js';
+export type { Losses } from './oracles/losses.ts';
+export { OPERATOR_NAMES, type Operator, type OperatorName } from './oracles/operators.ts';
+export type { Proximal } from './oracles/proximal.ts';
+export type { Compressor, FieldFunction, FloatFunction, Network, Noise, Objective } from './problemData.ts';
 
 /**
  * The problem that a method runs on. The optional fields are defined in `oracles/`. For f(x) = x^2/2 from x_0 = 1,

@@ -5,8 +5,8 @@
  * or translated. A kind is a unit, in terms of F for function values and X for distances.
  */
 
-import type { Stream } from '../../numerics/random.js';
-import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import type { Stream } from '../../numerics/random.ts';
+import type { Field, Scalar } from '../../numerics/spaces/space.ts';
 
 /** The kinds of vectors: a position, a difference of positions, a direction without a unit, and a gradient. */
 export const VECTORS = ['point', 'displacement', 'direction', 'gradient'] as const;

@@ -4,9 +4,9 @@
  * list is that of the result.
  */
 
-import { dimension, scaleOf } from '../../language/ir/dimension.js';
-import type { Field, Scalar } from '../../numerics/spaces/space.js';
-import { VECTORS } from './problemPart.js';
+import { dimension, scaleOf } from '../../language/ir/dimension.ts';
+import type { Field, Scalar } from '../../numerics/spaces/space.ts';
+import { VECTORS } from './problemPart.ts';
 
 /**
  * Replaces f by value * f((x - shift) / length), which maps each point x to length * x + shift. Powers of 2 are exact

@@ -1,9 +1,9 @@
 /** Samples the points at which an assumption is tested on a concrete problem. */
 
-import { maxOf } from '../../common/arrays.js';
-import { pow } from '../../numerics/pow.js';
-import type { Stream } from '../../numerics/random.js';
-import type { Problem } from './problem.js';
+import { maxOf } from '../../common/arrays.ts';
+import { pow } from '../../numerics/pow.ts';
+import type { Stream } from '../../numerics/random.ts';
+import type { Problem } from './problem.ts';
 
 /**
  * Yields the initial point, another point, and then random points around each in turn, at distances over three decades

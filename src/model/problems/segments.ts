@@ -6,7 +6,7 @@
  * rises by `growth<i> - 1/growth<i>` over the segment. The entries are negative if `sign<i>` is below 1.
  */
 
-import { maxOf } from '../../common/arrays.js';
+import { maxOf } from '../../common/arrays.ts';
 
 type Exponents = readonly [low: number, high: number];
 

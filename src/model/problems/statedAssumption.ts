@@ -1,11 +1,11 @@
 /** States an assumption in the symbols of a theorem. */
 
-import { mapCondition } from '../../language/check/condition.js';
-import { symbolic } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import type { Assumption, Requirement } from './assumption.js';
-import { conditionsLatex, conditionText } from './conditions/print.js';
-import { withTarget } from './conditions/targets.js';
+import { mapCondition } from '../../language/check/condition.ts';
+import { symbolic } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import type { Assumption, Requirement } from './assumption.ts';
+import { conditionsLatex, conditionText } from './conditions/print.ts';
+import { withTarget } from './conditions/targets.ts';
 
 interface StatedAssumption {
   readonly definition: string;

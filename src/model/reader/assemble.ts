@@ -5,36 +5,36 @@
  * the long run of a method, such as its rate on a quadratic, is turned into a computation (`asymptotics.ts`).
  */
 
-import { splitIndexSuffix } from '../../language/check/references.js';
-import { dimension } from '../../language/ir/dimension.js';
-import { freeSymbols, soleSymbol, symbolic } from '../../language/ir/formula.js';
-import type { Expr, Variable } from '../../language/ir/nodes.js';
-import { standardSymbols } from '../../language/ir/symbolTable.js';
-import type { CaseInput } from '../definitions/caseSpec.js';
-import { averagedIn, type Claim, isConditional } from '../definitions/claim.js';
-import type { Measure } from '../definitions/measure.js';
-import { type BoundMethod, parameterFormula } from '../definitions/method.js';
-import { expectHypothesesInDomains } from '../definitions/parameterDomains.js';
-import type { CheckedFormulas, ConstantFormulas, Theorem, TheoremKind } from '../definitions/theorem.js';
-import { assumptions } from '../library/assumptions.js';
-import { gap } from '../library/measures/gaps.js';
-import { gradientNormSquared } from '../library/measures/gradients.js';
-import { type Requirement, textsOf } from '../problems/assumption.js';
-import { SHAPE_SYMBOLS } from '../problems/oracles/matrixShapes.js';
-import { type CheckedTheorem, type EngineClaims, isOfLongRun, variablesIn } from './claims/checkClaims.js';
-import { expectAveragedEstimates } from './claims/estimates.js';
-import type { Evidence } from './claims/evidence.js';
-import { readTestCase } from './claims/testCases.js';
-import { type Default, isHypothesis } from './fields/defaults.js';
-import { parameterNames, type Setting, testedHorizons } from './hypotheses/hypotheses.js';
-import { printReading } from './parts/reading.js';
-import { statementOfClaim, wholeStatement } from './parts/statement.js';
-import { recurrenceOf } from './runs/formulas.js';
-import { boundMethod } from './runs/method.js';
-import { unitsOfParameters } from './runs/units.js';
-import { parseHorizons } from './sorting/testRanges.js';
-import { longRunComputation, longRunSymbols } from './subjects/asymptotics.js';
-import { checkScalar, definingLines } from './subjects/subject.js';
+import { splitIndexSuffix } from '../../language/check/references.ts';
+import { dimension } from '../../language/ir/dimension.ts';
+import { freeSymbols, soleSymbol, symbolic } from '../../language/ir/formula.ts';
+import type { Expr, Variable } from '../../language/ir/nodes.ts';
+import { standardSymbols } from '../../language/ir/symbolTable.ts';
+import type { CaseInput } from '../definitions/caseSpec.ts';
+import { averagedIn, type Claim, isConditional } from '../definitions/claim.ts';
+import type { Measure } from '../definitions/measure.ts';
+import { type BoundMethod, parameterFormula } from '../definitions/method.ts';
+import { expectHypothesesInDomains } from '../definitions/parameterDomains.ts';
+import type { CheckedFormulas, ConstantFormulas, Theorem, TheoremKind } from '../definitions/theorem.ts';
+import { assumptions } from '../library/assumptions.ts';
+import { gap } from '../library/measures/gaps.ts';
+import { gradientNormSquared } from '../library/measures/gradients.ts';
+import { type Requirement, textsOf } from '../problems/assumption.ts';
+import { SHAPE_SYMBOLS } from '../problems/oracles/matrixShapes.ts';
+import { type CheckedTheorem, type EngineClaims, isOfLongRun, variablesIn } from './claims/checkClaims.ts';
+import { expectAveragedEstimates } from './claims/estimates.ts';
+import type { Evidence } from './claims/evidence.ts';
+import { readTestCase } from './claims/testCases.ts';
+import { type Default, isHypothesis } from './fields/defaults.ts';
+import { parameterNames, type Setting, testedHorizons } from './hypotheses/hypotheses.ts';
+import { printReading } from './parts/reading.ts';
+import { statementOfClaim, wholeStatement } from './parts/statement.ts';
+import { recurrenceOf } from './runs/formulas.ts';
+import { boundMethod } from './runs/method.ts';
+import { unitsOfParameters } from './runs/units.ts';
+import { parseHorizons } from './sorting/testRanges.ts';
+import { longRunComputation, longRunSymbols } from './subjects/asymptotics.ts';
+import { checkScalar, definingLines } from './subjects/subject.ts';
 
 /**
  * The parameter has the type `string`, since the union of all keys of the bibliography is too large for an array

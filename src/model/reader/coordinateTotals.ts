@@ -3,16 +3,16 @@
  * `sum_{i=1}^d L_i` and `|L|_1` become LTotal in every other formula.
  */
 
-import { DIMENSION } from '../../language/ir/build.js';
-import { allNodes, bareName, type NameNode, type Node, ungrouped } from '../../language/syntax/ast.js';
-import { isLatex } from '../../language/syntax/lexer.js';
-import { fail, spanText } from '../../language/syntax/source.js';
-import { deviationIn, isMember, isOverCoordinates, LABEL, weightedSquares } from './assumptions/coordinateConstants.js';
-import type { Rules, TheoremSpec } from './fields/theoremSpec.js';
-import { isExpectation } from './formulas/relations.js';
-import { nodesOfText } from './parenthesizedIndices.js';
-import type { FieldName } from './subjects/subject.js';
-import { mapFormulas } from './suggest.js';
+import { DIMENSION } from '../../language/ir/build.ts';
+import { allNodes, bareName, type NameNode, type Node, ungrouped } from '../../language/syntax/ast.ts';
+import { isLatex } from '../../language/syntax/lexer.ts';
+import { fail, spanText } from '../../language/syntax/source.ts';
+import { deviationIn, isMember, isOverCoordinates, LABEL, weightedSquares } from './assumptions/coordinateConstants.ts';
+import type { Rules, TheoremSpec } from './fields/theoremSpec.ts';
+import { isExpectation } from './formulas/relations.ts';
+import { nodesOfText } from './parenthesizedIndices.ts';
+import type { FieldName } from './subjects/subject.ts';
+import { mapFormulas } from './suggest.ts';
 
 /** Returns the letters that have a constant for each coordinate in an assumption. */
 function lettersIn(nodes: readonly Node[], text: string): string[] {

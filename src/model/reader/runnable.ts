@@ -1,15 +1,15 @@
 /** Finds out while a theorem is read whether the simulator of update rules can run it. */
 
-import { DefinitionError } from '../../common/errors.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { isApply, isQuery, subexpressions } from '../../language/ir/traverse.js';
-import { fail } from '../../language/syntax/source.js';
-import type { Theorem } from '../definitions/theorem.js';
-import { unsupported } from '../simulation/compile/context.js';
-import { compiledRule } from '../simulation/compile/method.js';
-import { consequencesOf } from './assumptions/assumptions.js';
-import { partsOf } from './assumptions/implied.js';
-import type { FieldName } from './subjects/subject.js';
+import { DefinitionError } from '../../common/errors.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { isApply, isQuery, subexpressions } from '../../language/ir/traverse.ts';
+import { fail } from '../../language/syntax/source.ts';
+import type { Theorem } from '../definitions/theorem.ts';
+import { unsupported } from '../simulation/compile/context.ts';
+import { compiledRule } from '../simulation/compile/method.ts';
+import { consequencesOf } from './assumptions/assumptions.ts';
+import { partsOf } from './assumptions/implied.ts';
+import type { FieldName } from './subjects/subject.ts';
 
 /**
  * @throws {@link CompileError} at a formula that needs the evaluator of systems.

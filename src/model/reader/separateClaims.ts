@@ -1,7 +1,7 @@
 /** Makes a theorem of each claim, so that no claim changes how another one is read or how well it is tested. */
 
-import { firstAsymptoticIndex, type Theorem, type TheoremPart } from '../definitions/theorem.js';
-import { theorem, writtenSpecOf } from './theorem.js';
+import { firstAsymptoticIndex, type Theorem, type TheoremPart } from '../definitions/theorem.ts';
+import { theorem, writtenSpecOf } from './theorem.ts';
 
 /**
  * Reads each claim as if it were the only one. The known false claims are a last part, in the setting of the whole.

@@ -1,14 +1,17 @@
 /** A theorem that is parsed when it is first used. Parsing the whole handbook would take ten seconds at each start. */
 
-import type { Theorem } from '../definitions/theorem.js';
-import type { HandbookSpec, Rules } from './fields/theoremSpec.js';
-import { theorem } from './theorem.js';
+import type { Theorem } from '../definitions/theorem.ts';
+import type { HandbookSpec, Rules } from './fields/theoremSpec.ts';
+import { theorem } from './theorem.ts';
 
 /** The default export of a file of the handbook. Every function that takes a theorem also takes this. @experimental */
 export class TheoremDefinition {
   private parsed?: Theorem;
+  private readonly spec: HandbookSpec<Rules, unknown>;
 
-  constructor(private readonly spec: HandbookSpec<Rules, unknown>) {}
+  constructor(spec: HandbookSpec<Rules, unknown>) {
+    this.spec = spec;
+  }
 
   /** Whether it records claims that are known to be false. This does not parse it. */
   get hasFalseClaims(): boolean {

@@ -1,12 +1,12 @@
 /** The arithmetics in which a run can be made. */
 
-import { lazyRecord } from '../../common/lazy.js';
-import { precise } from '../../numerics/arithmetic.js';
-import { intervals } from '../../numerics/intervals.js';
-import { snappingDecimals } from '../../numerics/snapping.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import type { Field } from '../../numerics/spaces/space.js';
-import { stochasticDecimals } from '../../numerics/stochastic.js';
+import { lazyRecord } from '../../common/lazy.ts';
+import { precise } from '../../numerics/arithmetic.ts';
+import { intervals } from '../../numerics/intervals.ts';
+import { snappingDecimals } from '../../numerics/snapping.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import type { Field } from '../../numerics/spaces/space.ts';
+import { stochasticDecimals } from '../../numerics/stochastic.ts';
 
 export const preciseField = precise as unknown as Field;
 /** Evaluates a formula of float64 values, of which it trusts 12 digits. */

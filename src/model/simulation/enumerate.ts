@@ -1,8 +1,8 @@
 /** Enumerates all sample paths of a run with finitely many random choices, for exact expectations. */
 
-import { MissingOracleError, UnsupportedError, withoutStackTrace } from '../../common/errors.js';
-import type { Stream, Streams } from '../../numerics/random.js';
-import type { Field, Scalar } from '../../numerics/spaces/space.js';
+import { MissingOracleError, UnsupportedError, withoutStackTrace } from '../../common/errors.ts';
+import type { Stream, Streams } from '../../numerics/random.ts';
+import type { Field, Scalar } from '../../numerics/spaces/space.ts';
 
 /** The probability of a sample path is 1/`outcomes` for its uniform choices, times a factor for each weighted one. */
 export interface PathProbability {
@@ -112,14 +112,23 @@ class Odometer implements PathStreams {
   readonly factors: Scalar[] = [];
   private estimate = 1;
   private readonly wheelsByStream = new Map<string, number[]>();
+  private readonly wheels: Wheel[];
+  private readonly chooseNew: (arity: number) => number;
+  private readonly maxEstimate;
+  private readonly limit;
 
   /** @param maxEstimate - The largest product of a path's arities. Beyond it, more than `limit` paths are reported. */
   constructor(
-    private readonly wheels: Wheel[],
-    private readonly chooseNew: (arity: number) => number = () => 0,
-    private readonly maxEstimate = Number.POSITIVE_INFINITY,
-    private readonly limit = maxEstimate,
-  ) {}
+    wheels: Wheel[],
+    chooseNew: (arity: number) => number = () => 0,
+    maxEstimate = Number.POSITIVE_INFINITY,
+    limit = maxEstimate,
+  ) {
+    this.wheels = wheels;
+    this.chooseNew = chooseNew;
+    this.maxEstimate = maxEstimate;
+    this.limit = limit;
+  }
 
   of(name: string, index = 0): Stream {
     const key = `${name}#${index}`;

@@ -1,8 +1,8 @@
 /** Rejects simulations that would run out of memory. docs/reference/limits.md lists the limits. */
 
-import { InstanceError } from '../../common/errors.js';
-import { formatCount, formatNumber, plural } from '../../common/layout.js';
-import { ARENA_BYTES } from '../../numerics/arena.js';
+import { InstanceError } from '../../common/errors.ts';
+import { formatCount, formatNumber, plural } from '../../common/layout.ts';
+import { ARENA_BYTES } from '../../numerics/arena.ts';
 
 /** The heap of Node.js has at least 2 GB on a machine with 8 GB. */
 const MAX_BYTES = 1.5e9;

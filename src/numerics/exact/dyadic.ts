@@ -1,6 +1,6 @@
 /** Numbers m*2^e with integers m and e. Their sums and products are exact, and need no common divisors. */
 
-import type * as Q from './rational.js';
+import type * as Q from './rational.ts';
 
 export interface Dyadic {
   readonly mantissa: bigint;

@@ -1,6 +1,6 @@
 /** Exact rational arithmetic. Certificates rely on this file, so it is short. */
 
-import { commonDivisor, decimalQuotient, magnitude } from './integer.js';
+import { commonDivisor, decimalQuotient, magnitude } from './integer.ts';
 
 /** A fraction in lowest terms. */
 export interface Rational {

@@ -1,8 +1,8 @@
 /** The rational numbers as an `Arithmetic`, for evaluating formulas exactly. */
 
-import { UnsupportedError } from '../../common/errors.js';
-import type { Arithmetic } from '../arithmetic.js';
-import * as Q from './rational.js';
+import { UnsupportedError } from '../../common/errors.ts';
+import type { Arithmetic } from '../arithmetic.ts';
+import * as Q from './rational.ts';
 
 const irrational = (what: string) => (): never => {
   throw new UnsupportedError(`${what} is no rational`);

@@ -5,10 +5,10 @@
  * b have the multipliers y. S is the dual slack matrix, and r is the dual residual for the free scalars.
  */
 
-import { smallestEigenvalue } from './compiled.js';
-import { range } from './row.js';
-import type { LinearForm, Sdp } from './sdp.js';
-import { slackOf } from './slack.js';
+import { smallestEigenvalue } from './compiled.ts';
+import { range } from './row.ts';
+import type { LinearForm, Sdp } from './sdp.ts';
+import { slackOf } from './slack.ts';
 
 /** A primal and a dual point of the original program. */
 interface Pair {

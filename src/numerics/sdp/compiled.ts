@@ -5,9 +5,9 @@
  * the multipliers y, the homogenizing scalars tau and kappa, and the barrier parameter mu.
  */
 
-import { instantiate } from '../webAssembly.js';
-import { iterations } from './iterations.wasm.js';
-import type { SparseProgram } from './program.js';
+import { instantiate } from '../webAssembly.ts';
+import { iterations } from './iterations.wasm.ts';
+import type { SparseProgram } from './program.ts';
 
 /** The exports of iterations/index.as. Arrays and iterates are addresses, and true is 1. */
 interface CompiledIterations {
@@ -110,11 +110,14 @@ export interface IterateMetrics {
 /** A handle on an `Embedding` of iterations/embedding.as. Any other call into this file invalidates it. */
 export class CompiledIterate {
   private readonly compiled = resetModule();
-  private readonly metrics = this.compiled.floats(8);
+  private readonly metrics;
   private readonly address: number;
+  private readonly program: SparseProgram;
 
   /** Starts at the initial point. */
-  constructor(private readonly program: SparseProgram) {
+  constructor(program: SparseProgram) {
+    this.program = program;
+    this.metrics = this.compiled.floats(8);
     this.address = this.compiled.begin(copyProgramIn(this.compiled, program).address);
   }
 

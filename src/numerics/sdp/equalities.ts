@@ -4,9 +4,9 @@
  * A row (row.ts) is a constraint with coefficients for the matrix unknown (`gram`) and for the free scalars (`free`).
  */
 
-import { maxOf } from '../../common/arrays.js';
-import { addMultiple, type ConstraintRow, contradicts, label } from './row.js';
-import type { Sdp } from './sdp.js';
+import { maxOf } from '../../common/arrays.ts';
+import { addMultiple, type ConstraintRow, contradicts, label } from './row.ts';
+import type { Sdp } from './sdp.ts';
 
 /** The record that the free scalar `index` was eliminated by solving the equality `row` for it. */
 export interface Elimination {

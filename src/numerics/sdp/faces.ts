@@ -5,10 +5,10 @@
  * feasible G is positive definite, which an interior-point method needs.
  */
 
-import { Coefficients } from './coefficients.js';
-import { hasCholesky } from './compiled.js';
-import { boundOf, type ConstraintRow, contradicts, label, range } from './row.js';
-import type { Sdp } from './sdp.js';
+import { Coefficients } from './coefficients.ts';
+import { hasCholesky } from './compiled.ts';
+import { boundOf, type ConstraintRow, contradicts, label, range } from './row.ts';
+import type { Sdp } from './sdp.ts';
 
 /** A vector that must vanish or depends on others: g_pivot = sum of value * g_i. */
 export interface VectorRelation {

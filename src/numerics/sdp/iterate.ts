@@ -5,8 +5,8 @@
  * multipliers y and a homogenizing scalar tau, so that u/tau and y/tau approach a solution.
  */
 
-import { CompiledIterate, type IterateMetrics } from './compiled.js';
-import type { SparseProgram } from './program.js';
+import { CompiledIterate, type IterateMetrics } from './compiled.ts';
+import type { SparseProgram } from './program.ts';
 
 /** The result of the iterations. */
 export interface End {

@@ -1,10 +1,10 @@
 /** Finds a nearly optimal solution of low rank, which gives a worst-case function in few dimensions. */
 
 import { EigenvalueDecomposition, inverse, Matrix } from 'ml-matrix';
-import { maxOf } from '../../common/arrays.js';
-import { dot } from '../dot.js';
-import type { Constraint, LinearForm, Sdp, Solution } from './sdp.js';
-import { type SolverOptions, solveSdp } from './solve.js';
+import { maxOf } from '../../common/arrays.ts';
+import { dot } from '../dot.ts';
+import type { Constraint, LinearForm, Sdp, Solution } from './sdp.ts';
+import { type SolverOptions, solveSdp } from './solve.ts';
 
 /** Eigenvalues below this fraction of the largest one count as 0. */
 const RANK = 1e-7;

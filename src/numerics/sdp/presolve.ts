@@ -4,13 +4,13 @@
  * As in sdp.ts, the unknowns are the Gram matrix G of some vectors g_i, and free scalars f.
  */
 
-import { eliminateScalars, independentEqualities, restoreMultipliers } from './equalities.js';
-import { findFaces, restoreFaceMultipliers } from './faces.js';
-import { packed, type SparseProgram, triangle } from './program.js';
-import { boundOf, range, toRow } from './row.js';
-import { scale } from './scaling.js';
-import type { Sdp } from './sdp.js';
-import { findShifts } from './shifts.js';
+import { eliminateScalars, independentEqualities, restoreMultipliers } from './equalities.ts';
+import { findFaces, restoreFaceMultipliers } from './faces.ts';
+import { packed, type SparseProgram, triangle } from './program.ts';
+import { boundOf, range, toRow } from './row.ts';
+import { scale } from './scaling.ts';
+import type { Sdp } from './sdp.ts';
+import { findShifts } from './shifts.ts';
 
 /** A point of the original problem, or a direction in it. */
 export interface SolverPoint {

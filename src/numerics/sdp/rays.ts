@@ -1,7 +1,7 @@
 /** Checks a numerical certificate of infeasibility (Farkas lemma). */
 
-import { smallestEigenvalue } from './compiled.js';
-import { applyColumns, type SparseProgram, triangle, unpackCoefficients } from './program.js';
+import { smallestEigenvalue } from './compiled.ts';
+import { applyColumns, type SparseProgram, triangle, unpackCoefficients } from './program.ts';
 
 /**
  * The error allowed in a ray with b . y = -1. Any feasible point of the scaled program has a norm above 1/TOLERANCE.

@@ -1,7 +1,7 @@
 /** Editable constraints for the presolver. */
 
-import { Coefficients, type Multiple, settled } from './coefficients.js';
-import type { LinearForm, Sdp } from './sdp.js';
+import { Coefficients, type Multiple, settled } from './coefficients.ts';
+import type { LinearForm, Sdp } from './sdp.ts';
 
 /** A constraint <A, G> + B f <= b (or = b) whose entries can be edited; keys of gram are i * order + j, i <= j. */
 export interface ConstraintRow {

@@ -1,8 +1,8 @@
 /** Converts presolved rows to the sparse standard form, and equilibrates it. */
 
-import { equilibrate } from './compiled.js';
-import { packed, type SparseProgram, triangle } from './program.js';
-import type { ConstraintRow } from './row.js';
+import { equilibrate } from './compiled.ts';
+import { packed, type SparseProgram, triangle } from './program.ts';
+import type { ConstraintRow } from './row.ts';
 
 const ascending = (i: number, j: number): number => i - j;
 

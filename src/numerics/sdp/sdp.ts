@@ -1,6 +1,6 @@
 /** The input and the result of the SDP solver. */
 
-import { pow } from '../pow.js';
+import { pow } from '../pow.ts';
 
 /**
  * A linear form in the entries of a symmetric matrix G and in free scalars f.

@@ -1,7 +1,7 @@
 /** Finds the null space of the constraints in the free scalars. */
 
-import { type Coefficients, settled } from './coefficients.js';
-import type { ConstraintRow } from './row.js';
+import { type Coefficients, settled } from './coefficients.ts';
+import type { ConstraintRow } from './row.ts';
 
 export interface Shifts {
   /** Scalars that can be fixed at 0 without loss of generality. */

@@ -1,6 +1,6 @@
 /** The dual slack matrix of an SDP. */
 
-import type { LinearForm, Sdp } from './sdp.js';
+import type { LinearForm, Sdp } from './sdp.ts';
 
 /** Returns sum_k y_k A_k - C, row by row. It is positive semidefinite if y is dual feasible. */
 export function slackOf({ order, objective, constraints }: Sdp, y: ArrayLike<number>): Float64Array {

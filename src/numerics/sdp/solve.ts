@@ -5,13 +5,13 @@
  * be unbounded or infeasible. A large program is solved on a "working set" of its constraints (workingSet.ts).
  */
 
-import { estimateError } from './bracket.js';
-import { growsForever } from './exact/unboundedness.js';
-import type { End } from './iterate.js';
-import { type Presolved, presolve, type SolverPoint } from './presolve.js';
-import { provesInfeasible } from './rays.js';
-import type { Sdp, Solution } from './sdp.js';
-import { iterateOnWorkingSet } from './workingSet.js';
+import { estimateError } from './bracket.ts';
+import { growsForever } from './exact/unboundedness.ts';
+import type { End } from './iterate.ts';
+import { type Presolved, presolve, type SolverPoint } from './presolve.ts';
+import { provesInfeasible } from './rays.ts';
+import type { Sdp, Solution } from './sdp.ts';
+import { iterateOnWorkingSet } from './workingSet.ts';
 
 export interface SolverOptions {
   /** Relative width at which the bracket counts as closed. */

@@ -3,8 +3,8 @@
  * describes the form of the program, and iterate.ts the result.
  */
 
-import { type End, iterate, type Stopping, type Watch } from './iterate.js';
-import { restrict, type SparseProgram, triangle } from './program.js';
+import { type End, iterate, type Stopping, type Watch } from './iterate.ts';
+import { restrict, type SparseProgram, triangle } from './program.ts';
 
 /** A program with at most this many rows is solved directly. */
 const MAX_DIRECT_ROWS = 150;

@@ -1,7 +1,7 @@
 /** Converts between a flat vector of weights and the matrices that it contains. */
 
-import type { SquareMatrix as Matrix } from './matrices.js';
-import type { Space, Vector } from './space.js';
+import type { SquareMatrix as Matrix } from './matrices.ts';
+import type { Space, Vector } from './space.ts';
 
 export type MatrixShape = readonly [rows: number, columns: number];
 

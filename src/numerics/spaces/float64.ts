@@ -1,10 +1,10 @@
 /** The fast vector space: float64 vectors in an arena, with SIMD operations. */
 
-import { countWork } from '../../common/work.js';
-import { type AddressKernels, type Arena, kernelWork } from '../arena.js';
-import { float64 } from '../arithmetic.js';
-import { floatLoops } from './floatLoops.js';
-import type { CoordinateOperations, Field, KeptScalar, Scalar, Scalars, Space, Vector } from './space.js';
+import { countWork } from '../../common/work.ts';
+import { type AddressKernels, type Arena, kernelWork } from '../arena.ts';
+import { float64 } from '../arithmetic.ts';
+import { floatLoops } from './floatLoops.ts';
+import type { CoordinateOperations, Field, KeptScalar, Scalar, Scalars, Space, Vector } from './space.ts';
 
 /** The float64 arithmetic, typed for opaque scalars. At run time these scalars are plain numbers. */
 export const floatField = float64 as unknown as Field;
@@ -51,11 +51,12 @@ export class FloatVector {
   source: number;
   factor = 1;
   private view: Float64Array | undefined;
+  private readonly arena: Arena;
+  readonly dim: number;
 
-  constructor(
-    private readonly arena: Arena,
-    readonly dim: number,
-  ) {
+  constructor(arena: Arena, dim: number) {
+    this.arena = arena;
+    this.dim = dim;
     this.kernels = arena.at;
     this.storage = arena.allocate(dim);
     this.source = this.storage;
@@ -170,7 +171,11 @@ export function withCommonLayout(space: Space): Space {
 
 /** The getter is in a class, because a getter in an object literal would give each space its own hidden class in V8. */
 class SpaceLayout {
-  constructor(private readonly from: Pick<Space, 'coordinates'>) {}
+  private readonly from: Pick<Space, 'coordinates'>;
+
+  constructor(from: Pick<Space, 'coordinates'>) {
+    this.from = from;
+  }
 
   get coordinates(): CoordinateOperations {
     return this.from.coordinates;

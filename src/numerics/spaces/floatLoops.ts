@@ -5,13 +5,13 @@
  * and a factor that multiplies it), and then 8 bytes for each scalar.
  */
 
-import { countWork } from '../../common/work.js';
-import { type Arena, kernelWork } from '../arena.js';
-import type { Program } from '../loops.js';
-import type { Stream } from '../random.js';
-import type { SampledRows } from '../sampledSteps.js';
-import { SampledSteps } from '../sampledSteps.js';
-import type { EntryLoops, Scalar, Vector } from './space.js';
+import { countWork } from '../../common/work.ts';
+import { type Arena, kernelWork } from '../arena.ts';
+import type { Program } from '../loops.ts';
+import type { Stream } from '../random.ts';
+import type { SampledRows } from '../sampledSteps.ts';
+import { SampledSteps } from '../sampledSteps.ts';
+import type { EntryLoops, Scalar, Vector } from './space.ts';
 
 /** The part of `FloatVector` that the loops need. */
 interface StoredVector {
@@ -31,13 +31,19 @@ class FloatLoops implements EntryLoops {
   /** The indices in `memory` at which the argument block lists the vectors and the scalars. */
   private readonly vectors: number;
   private readonly numbers: number;
+  private readonly loops: readonly ((block: number, length: number) => void)[];
+  private readonly dim: number;
+  private readonly arena: Arena;
 
   constructor(
-    private readonly loops: readonly ((block: number, length: number) => void)[],
+    loops: readonly ((block: number, length: number) => void)[],
     { vectors, numbers }: Program<unknown, unknown>,
-    private readonly dim: number,
-    private readonly arena: Arena,
+    dim: number,
+    arena: Arena,
   ) {
+    this.loops = loops;
+    this.dim = dim;
+    this.arena = arena;
     this.memory = arena.memory;
     this.integers = arena.integers;
     this.block = arena.allocate(2 * vectors.length + numbers.length);

@@ -1,10 +1,10 @@
 /** Newton-Schulz steps, which apply an odd polynomial of degree five repeatedly to the singular values of M/|M|_F. */
 
-import { countWork } from '../../common/work.js';
-import { kernelWork, sharedArena } from '../arena.js';
-import { floatField } from './float64.js';
-import { matrices, type SquareMatrix } from './matrices.js';
-import type { Field, Scalar } from './space.js';
+import { countWork } from '../../common/work.ts';
+import { kernelWork, sharedArena } from '../arena.ts';
+import { floatField } from './float64.ts';
+import { matrices, type SquareMatrix } from './matrices.ts';
+import type { Field, Scalar } from './space.ts';
 
 /** The number of steps, and the coefficients of the polynomial. */
 type Steps<T> = { readonly iterations: number } & Readonly<Record<'first' | 'third' | 'fifth', T>>;

@@ -3,11 +3,11 @@
  * on exact moments, or symbolically for a performance estimation problem.
  */
 
-import type { Arithmetic } from '../arithmetic.js';
-import type { Program } from '../loops.js';
-import type { Stream } from '../random.js';
-import type { SampledRows } from '../sampledSteps.js';
-import type { Scalar } from './scalar.js';
+import type { Arithmetic } from '../arithmetic.ts';
+import type { Program } from '../loops.ts';
+import type { Stream } from '../random.ts';
+import type { SampledRows } from '../sampledSteps.ts';
+import type { Scalar } from './scalar.ts';
 
 declare const kind: unique symbol;
 

@@ -1,6 +1,6 @@
 /** Formats the result of `analyze` as text. */
 
-import type { AnalysisResult, MethodComparison } from '../../api/analyze.js';
+import type { AnalysisResult, MethodComparison } from '../../api/analyze.ts';
 import {
   COLUMNS,
   formatCount,
@@ -11,8 +11,8 @@ import {
   type LabeledRow,
   plural,
   wrap,
-} from '../../common/layout.js';
-import { bold, columns } from './table.js';
+} from '../../common/layout.ts';
+import { bold, columns } from './table.ts';
 
 export function analysisText(result: AnalysisResult): string {
   const { name, rows, features, intercept, standardized, sparse, loss, ridge, notes, warnings, theorems } = result;

@@ -5,7 +5,7 @@
  * `published` compares it with the bound that the theorem itself claims.
  */
 
-import type { AskResult } from '../../api/ask.js';
+import type { AskResult } from '../../api/ask.ts';
 import {
   formatNumber,
   formatRatio,
@@ -14,14 +14,14 @@ import {
   joinSections,
   type LabeledRow,
   plural,
-} from '../../common/layout.js';
-import type { BestSchedule } from '../../engines/inference/bestSchedule.js';
-import { rangeText } from '../../engines/inference/validity.js';
-import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
-import type { Notation } from '../../language/ir/nodes.js';
-import { inUserSymbols, iterationText } from '../../language/print/notation.js';
-import { type ExplanationOptions, type Headline, headlineLines } from './explain.js';
-import { regionText } from './proof.js';
+} from '../../common/layout.ts';
+import type { BestSchedule } from '../../engines/inference/bestSchedule.ts';
+import { rangeText } from '../../engines/inference/validity.ts';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.ts';
+import type { Notation } from '../../language/ir/nodes.ts';
+import { inUserSymbols, iterationText } from '../../language/print/notation.ts';
+import { type ExplanationOptions, type Headline, headlineLines } from './explain.ts';
+import { regionText } from './proof.ts';
 
 /** Formats an answer as `boundlab ask` prints it. */
 export function explainAnswer(answer: AskResult, { name, highlight }: ExplanationOptions = {}): string {

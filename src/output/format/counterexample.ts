@@ -1,13 +1,13 @@
 /** Describes a counterexample as text: the problem instance, both sides of the claim, and the confirmation. */
 
 import { Decimal } from 'decimal.js';
-import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from '../../common/layout.js';
-import type { CaseDescription, Counterexample, Refuter } from '../../engines/testing/verdict/verdict.js';
-import { inUserSymbols, startText } from '../../language/print/notation.js';
-import { ownIteration, type Relation } from '../../model/definitions/claim.js';
-import { AXES } from '../../model/problems/assumption.js';
-import type { ComposedInstance } from '../../model/simulation/setup/testCase.js';
-import { formatData, formatFields, formatMatrix, isRecord } from './data.js';
+import { DIGITS, formatNumber, formatRows, formatValues, type LabeledRow } from '../../common/layout.ts';
+import type { CaseDescription, Counterexample, Refuter } from '../../engines/testing/verdict/verdict.ts';
+import { inUserSymbols, startText } from '../../language/print/notation.ts';
+import { ownIteration, type Relation } from '../../model/definitions/claim.ts';
+import { AXES } from '../../model/problems/assumption.ts';
+import type { ComposedInstance } from '../../model/simulation/setup/testCase.ts';
+import { formatData, formatFields, formatMatrix, isRecord } from './data.ts';
 
 type Sides = Pick<Counterexample, 'measured' | 'bound'>;
 

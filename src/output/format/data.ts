@@ -1,14 +1,14 @@
 /** Formats the data of a test case: short arrays entry by entry, and long arrays as formulas. */
 
-import { append } from '../../common/arrays.js';
-import { formatNumber } from '../../common/layout.js';
+import { append } from '../../common/arrays.ts';
+import { formatNumber } from '../../common/layout.ts';
 import {
   type ClosedForm,
   countEntries,
   findClosedForm,
   MAX_LISTED_ENTRIES,
   type Piece,
-} from '../../engines/testing/verdict/closedForm.js';
+} from '../../engines/testing/verdict/closedForm.ts';
 
 /** A constant vector with more entries than this is described by its length and its value. */
 const MAX_REPEATS = 8;

@@ -1,17 +1,17 @@
 /** Writes a selected theorem, a verdict and an answer as Markdown, for the notebooks of both languages. */
 
-import { resolveWithCell } from '../../api/experiments/cells.js';
-import { explainSolverFault } from '../../api/experiments/checkWithRate.js';
-import { withClaimOfCell } from '../../api/experiments/curves.js';
-import type { TheoremInput } from '../../api/handbook.js';
-import { originalOf, type ParameterValues } from '../../api/theoremAt.js';
-import type { Answer } from '../../engines/inference/answer.js';
-import type { Verdict } from '../../engines/testing/verdict/verdict.js';
-import { Typesetter } from '../../model/simulation/text/claimLatex.js';
-import { wholeLatex } from '../statement/claimTerms.js';
-import { codeBlock, folded, paragraphs, plain, statementMarkdown, theoremMarkdown } from '../statement/markdown.js';
-import { type Stated, typesetTheorem } from '../statement/typesetTheorem.js';
-import { explainFindings, headline } from './explain.js';
+import { resolveWithCell } from '../../api/experiments/cells.ts';
+import { explainSolverFault } from '../../api/experiments/checkWithRate.ts';
+import { withClaimOfCell } from '../../api/experiments/curves.ts';
+import type { TheoremInput } from '../../api/handbook.ts';
+import { originalOf, type ParameterValues } from '../../api/theoremAt.ts';
+import type { Answer } from '../../engines/inference/answer.ts';
+import type { Verdict } from '../../engines/testing/verdict/verdict.ts';
+import { Typesetter } from '../../model/simulation/text/claimLatex.ts';
+import { wholeLatex } from '../statement/claimTerms.ts';
+import { codeBlock, folded, paragraphs, plain, statementMarkdown, theoremMarkdown } from '../statement/markdown.ts';
+import { type Stated, typesetTheorem } from '../statement/typesetTheorem.ts';
+import { explainFindings, headline } from './explain.ts';
 
 /** States a theorem, or only the claim of its cell of the survey, with the values that `at` has set. */
 export function selectionMarkdown(input: TheoremInput, values: ParameterValues = {}): string {

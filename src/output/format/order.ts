@@ -5,9 +5,9 @@
  * is supported if C levels off in every profile.
  */
 
-import { maxOf } from '../../common/arrays.js';
-import { COLUMNS, formatCount, formatNumber, type LabeledRow } from '../../common/layout.js';
-import type { OrderProfile, OrderResult } from '../../engines/testing/verdict/verdict.js';
+import { maxOf } from '../../common/arrays.ts';
+import { COLUMNS, formatCount, formatNumber, type LabeledRow } from '../../common/layout.ts';
+import type { OrderProfile, OrderResult } from '../../engines/testing/verdict/verdict.ts';
 
 /** The columns that the labels of the rows and their indentation may take. */
 const LABEL_WIDTH = 22;

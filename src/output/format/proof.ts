@@ -1,8 +1,8 @@
 /** Formats the results of `prove`, `bestRate` and `verify` as text: the verdict, then the evidence. */
 
-import type { BestRateResult } from '../../api/bestRate.js';
-import type { ProveResult } from '../../api/prove.js';
-import type { VerificationResult } from '../../api/verify.js';
+import type { BestRateResult } from '../../api/bestRate.ts';
+import type { ProveResult } from '../../api/prove.ts';
+import type { VerificationResult } from '../../api/verify.ts';
 import {
   formatNumber,
   formatRows,
@@ -11,11 +11,11 @@ import {
   type LabeledRow,
   plural,
   wrap,
-} from '../../common/layout.js';
-import { shellPath } from '../../common/shell.js';
-import { type ExplanationOptions, type Headline, headlineLines } from './explain.js';
-import { readingLines } from './reading.js';
-import { comparisonText } from './worstCase.js';
+} from '../../common/layout.ts';
+import { shellPath } from '../../common/shell.ts';
+import { type ExplanationOptions, type Headline, headlineLines } from './explain.ts';
+import { readingLines } from './reading.ts';
+import { comparisonText } from './worstCase.ts';
 
 export const regionText = (region: readonly string[]): string =>
   `${region.length > 0 ? `for ${region.join(', ')}, ` : ''}in any dimension`;

@@ -1,7 +1,7 @@
 /** Lays out the lines after "Read as", so that `--strict` can read them back. */
 
-import { COLUMNS, wrap } from '../../common/layout.js';
-import { PHRASES } from '../../language/print/phrases.js';
+import { COLUMNS, wrap } from '../../common/layout.ts';
+import { PHRASES } from '../../language/print/phrases.ts';
 
 const LABEL = '  Read as:  ';
 const HANGING = '  ';

@@ -1,10 +1,10 @@
 /** Formats the result of `replay` as text. */
 
-import { formatNumber, formatRows, joinSections, type LabeledRow, plural } from '../../common/layout.js';
-import type { Replay } from '../../engines/testing/stages/replay.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { atText, sideRows, testCaseRows } from './counterexample.js';
-import { type ExplanationOptions, type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from './explain.js';
+import { formatNumber, formatRows, joinSections, type LabeledRow, plural } from '../../common/layout.ts';
+import type { Replay } from '../../engines/testing/stages/replay.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { atText, sideRows, testCaseRows } from './counterexample.ts';
+import { type ExplanationOptions, type Headline, headlineLines, INCONCLUSIVE, VIOLATED } from './explain.ts';
 
 interface ReplayExplanationOptions extends ExplanationOptions {
   /** The claim when the counterexample was saved. */

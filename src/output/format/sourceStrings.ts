@@ -1,7 +1,7 @@
 /** Finds the string literals in the TypeScript source of a theorem file. */
 
 import { parse } from '@babel/parser';
-import { InstanceError } from '../../common/errors.js';
+import { InstanceError } from '../../common/errors.ts';
 
 /** A string literal, or a template literal without substitutions. */
 export interface SourceString {

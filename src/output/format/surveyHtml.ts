@@ -1,7 +1,7 @@
 /** Formats the cells of the survey's tables as HTML, for the reference. */
 
-import { escaped } from '../../common/escaped.js';
-import type { CellItem, TableEntry, TableRow } from './surveyTable.js';
+import { escaped } from '../../common/escaped.ts';
+import type { CellItem, TableEntry, TableRow } from './surveyTable.ts';
 
 /** Returns the address to which a theorem in a cell links, if it has one. */
 export type EntryLink = (entry: TableEntry) => string | undefined;

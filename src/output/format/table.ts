@@ -1,7 +1,7 @@
 /** Formats text for a terminal: aligned columns, colors, wrapped lines and short numbers. */
 
-import { maxOf } from '../../common/arrays.js';
-import { fillLines } from '../../common/layout.js';
+import { maxOf } from '../../common/arrays.ts';
+import { fillLines } from '../../common/layout.ts';
 
 type Align = 'left' | 'right';
 type Paint = (text: string) => string;

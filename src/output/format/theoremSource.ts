@@ -1,13 +1,13 @@
 /** Inserts the results of `ask` and `prove` into the source code of a theorem file. */
 
-import type { AskResult } from '../../api/ask.js';
-import { InstanceError } from '../../common/errors.js';
-import { formulaText } from '../../language/print/formula.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import type { Proof } from '../../model/definitions/proof.js';
-import { FIELD_ORDER, PROVENANCE_FIELDS } from '../../model/reader/fields/theoremSpec.js';
-import { claimText } from '../../model/simulation/text/describe.js';
-import { sourceStrings } from './sourceStrings.js';
+import type { AskResult } from '../../api/ask.ts';
+import { InstanceError } from '../../common/errors.ts';
+import { formulaText } from '../../language/print/formula.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { Proof } from '../../model/definitions/proof.ts';
+import { FIELD_ORDER, PROVENANCE_FIELDS } from '../../model/reader/fields/theoremSpec.ts';
+import { claimText } from '../../model/simulation/text/describe.ts';
+import { sourceStrings } from './sourceStrings.ts';
 
 /** These fields hold sentences, in which a question mark is punctuation. */
 const PROSE_FIELDS = ['title', 'summary', 'notes', 'note', 'reason', 'source', ...Object.keys(PROVENANCE_FIELDS)];

@@ -1,10 +1,10 @@
 /** Draws the runs of `analyze` against their guarantees. */
 
-import type { AnalysisResult, MethodComparison } from '../../api/analyze.js';
-import { maxOf } from '../../common/arrays.js';
-import { escapeContent } from '../../common/escaped.js';
-import type { Figure, Trace } from './figure.js';
-import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.js';
+import type { AnalysisResult, MethodComparison } from '../../api/analyze.ts';
+import { maxOf } from '../../common/arrays.ts';
+import { escapeContent } from '../../common/escaped.ts';
+import type { Figure, Trace } from './figure.ts';
+import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.ts';
 
 /** The options of {@link analysisFigure}. */
 export interface AnalysisFigureOptions extends Heading {

@@ -1,12 +1,12 @@
 /** Draws measured curves with their bounds. The figures of `run`, of `reproduce` and of the page all come from here. */
 
-import { maxOf } from '../../common/arrays.js';
-import { escapeContent } from '../../common/escaped.js';
-import { unicodeSymbol } from '../../common/greek.js';
-import type { Annotation, Figure, LineStyle, Trace } from './figure.js';
-import { logTicks, paddedRange } from './scales.js';
-import { textWidth } from './svgText.js';
-import { axis, frame, type Theme, translucent } from './theme.js';
+import { maxOf } from '../../common/arrays.ts';
+import { escapeContent } from '../../common/escaped.ts';
+import { unicodeSymbol } from '../../common/greek.ts';
+import type { Annotation, Figure, LineStyle, Trace } from './figure.ts';
+import { logTicks, paddedRange } from './scales.ts';
+import { textWidth } from './svgText.ts';
+import { axis, frame, type Theme, translucent } from './theme.ts';
 
 const LINES = {
   measured: { width: 2 },

@@ -1,8 +1,8 @@
 /** Draws rows of the survey's grid as one image for the README, with the four classes of losses. */
 
-import { type Absence, CLASS_COLUMNS, drawCell, type GridRow, type GridTheorem } from './cell.js';
-import { BOUND_STYLE, CELL_PLOT, CURVE_STYLE } from './cellPlot.js';
-import { element, text } from './svgText.js';
+import { type Absence, CLASS_COLUMNS, drawCell, type GridRow, type GridTheorem } from './cell.ts';
+import { BOUND_STYLE, CELL_PLOT, CURVE_STYLE } from './cellPlot.ts';
+import { element, text } from './svgText.ts';
 
 /** The image is as wide as a README, so a font size is its size on the screen. */
 const SIZE = { names: 66, column: 186, row: 186, head: 50, key: 54, edge: 10 };

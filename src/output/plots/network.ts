@@ -1,7 +1,7 @@
 /** Draws bounds on the squared gradient norm next to the measured values, with a row for each method. */
 
-import type { Figure, Trace } from './figure.js';
-import { axis, frame, themeOf } from './theme.js';
+import type { Figure, Trace } from './figure.ts';
+import { axis, frame, themeOf } from './theme.ts';
 
 /** One method on one data set, from one initial point. */
 export interface NetworkRow {

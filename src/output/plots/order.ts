@@ -4,10 +4,10 @@
  * Each line is a "profile": the smallest C that the runs allow, while one quantity such as k or the dimension grows.
  * The "box" is the range of problem sizes within which the search varied all quantities together.
  */
-import { maxOf, minOf } from '../../common/arrays.js';
-import type { OrderProfile, OrderResult } from '../../engines/testing/verdict/verdict.js';
-import type { Figure, Trace } from './figure.js';
-import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.js';
+import { maxOf, minOf } from '../../common/arrays.ts';
+import type { OrderProfile, OrderResult } from '../../engines/testing/verdict/verdict.ts';
+import type { Figure, Trace } from './figure.ts';
+import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.ts';
 
 /** The options of {@link orderFigure}. */
 export interface OrderFigureOptions extends Heading {

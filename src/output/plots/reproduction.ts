@@ -1,11 +1,11 @@
 /** Arranges the figures of measured rates as the panels of one SVG image. */
 
-import { rateTable } from '../../api/experiments/rateTable.js';
-import { maxOf } from '../../common/arrays.js';
-import type { Reproduction } from '../../engines/reproduce/result/reproduction.js';
-import { type ResultsFigureOptions, resultsFigure } from './results.js';
-import { naturalHeight, toSvg } from './svg.js';
-import { element } from './svgText.js';
+import { rateTable } from '../../api/experiments/rateTable.ts';
+import { maxOf } from '../../common/arrays.ts';
+import type { Reproduction } from '../../engines/reproduce/result/reproduction.ts';
+import { type ResultsFigureOptions, resultsFigure } from './results.ts';
+import { naturalHeight, toSvg } from './svg.ts';
+import { element } from './svgText.ts';
 
 const WIDTH = 520;
 const MAX_COLUMNS = 3;

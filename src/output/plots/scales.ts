@@ -1,7 +1,7 @@
 /** Ranges, ticks and number formats for the axes of figures. */
 
-import { maxOf, minOf } from '../../common/arrays.js';
-import type { FigureAxis } from './figure.js';
+import { maxOf, minOf } from '../../common/arrays.ts';
+import type { FigureAxis } from './figure.ts';
 
 /**
  * Returns the range of the values, widened at both ends by the fraction `margin`. On a log axis the ends are exponents

@@ -1,11 +1,11 @@
 /** Draws a figure as SVG. Plotly itself needs a browser for that. */
-import { maxOf } from '../../common/arrays.js';
-import { BoundlabError } from '../../common/errors.js';
-import type { Coordinate, Figure, FigureAxis, Layout, Trace } from './figure.js';
-import { formatSignificant, linearTicks, logTicks, paddedRange } from './scales.js';
-import { marker, markerOf, type Plane, pathOf, scatter, stroke } from './svgMarks.js';
-import { element, linesOf, round, text, textWidth, wrapText } from './svgText.js';
-import { themeOf } from './theme.js';
+import { maxOf } from '../../common/arrays.ts';
+import { BoundlabError } from '../../common/errors.ts';
+import type { Coordinate, Figure, FigureAxis, Layout, Trace } from './figure.ts';
+import { formatSignificant, linearTicks, logTicks, paddedRange } from './scales.ts';
+import { marker, markerOf, type Plane, pathOf, scatter, stroke } from './svgMarks.ts';
+import { element, linesOf, round, text, textWidth, wrapText } from './svgText.ts';
+import { themeOf } from './theme.ts';
 
 /** The size of an image in CSS pixels, and its text. */
 export interface SvgSize {

@@ -1,6 +1,6 @@
 /** Draws the traces of a figure as SVG: lines, markers and bands. */
-import type { Coordinate, LineStyle, Marker, Trace } from './figure.js';
-import { element, round } from './svgText.js';
+import type { Coordinate, LineStyle, Marker, Trace } from './figure.ts';
+import { element, round } from './svgText.ts';
 
 /** Maps a coordinate to pixels. The result is not finite if the value cannot be shown. */
 export type Projection = (value: Coordinate) => number;

@@ -1,7 +1,7 @@
 /** Writes SVG elements, and text in the subset of HTML that Plotly accepts. */
 
-import { maxOf } from '../../common/arrays.js';
-import { fillLines } from '../../common/layout.js';
+import { maxOf } from '../../common/arrays.ts';
+import { fillLines } from '../../common/layout.ts';
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 

@@ -1,8 +1,8 @@
 /** Draws the worst case and the claimed bound against the number of iterations. */
 
-import type { Figure, Trace } from './figure.js';
-import { formatSignificant, logTicks, paddedRange } from './scales.js';
-import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.js';
+import type { Figure, Trace } from './figure.ts';
+import { formatSignificant, logTicks, paddedRange } from './scales.ts';
+import { axis, frame, type Heading, type ThemeName, themeOf } from './theme.ts';
 
 /** The exact worst case of a claim and its bound, at one horizon. @experimental */
 export interface HorizonPoint {

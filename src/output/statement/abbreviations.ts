@@ -4,13 +4,13 @@
  * method that is set to another symbol is replaced too.
  */
 
-import { ownValue } from '../../common/records.js';
-import type { Expr, Reference } from '../../language/ir/nodes.js';
-import { references, rewrite, substitute } from '../../language/ir/traverse.js';
-import { tidyForDisplay } from '../../language/print/tidy.js';
-import { type Equality, type Part, partsOfKind } from '../../model/definitions/parts.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import type { Symbols } from './symbols.js';
+import { ownValue } from '../../common/records.ts';
+import type { Expr, Reference } from '../../language/ir/nodes.ts';
+import { references, rewrite, substitute } from '../../language/ir/traverse.ts';
+import { tidyForDisplay } from '../../language/print/tidy.ts';
+import { type Equality, type Part, partsOfKind } from '../../model/definitions/parts.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import type { Symbols } from './symbols.ts';
 
 /** A description with more characters than this has no room below a term. */
 const MAX_DESCRIPTION = 32;
@@ -19,12 +19,10 @@ const nameOf = (use: Expr): string | undefined => (use.op === 'variable' ? use.v
 
 export class Abbreviations {
   private readonly equations = new Map<string, Equality>();
+  private readonly theorem: Theorem;
 
-  constructor(
-    private readonly theorem: Theorem,
-    parts: readonly Part[],
-    symbols: Symbols,
-  ) {
+  constructor(theorem: Theorem, parts: readonly Part[], symbols: Symbols) {
+    this.theorem = theorem;
     const hasPseudocode = partsOfKind(parts, 'code').some(({ latex }) => latex);
     const hasLines = hasPseudocode || partsOfKind(parts, 'step').length > 0;
     for (const setting of hasLines ? partsOfKind(parts, 'setting') : []) {

@@ -1,13 +1,13 @@
 /** Typesets the formula of a claim, in pieces between which lines may break. */
 
-import type { CheckedClaim } from '../../language/check/claim.js';
-import { symbolic } from '../../language/ir/formula.js';
-import type { Expr, ExprOf } from '../../language/ir/nodes.js';
-import { isApply, isScalar } from '../../language/ir/traverse.js';
-import { claimExpression } from '../../language/print/claim.js';
-import { bracketed, fenced, PRECEDENCE, relationSign, within } from '../../language/print/latexLayout.js';
-import type { Abbreviations } from './abbreviations.js';
-import type { Symbols } from './symbols.js';
+import type { CheckedClaim } from '../../language/check/claim.ts';
+import { symbolic } from '../../language/ir/formula.ts';
+import type { Expr, ExprOf } from '../../language/ir/nodes.ts';
+import { isApply, isScalar } from '../../language/ir/traverse.ts';
+import { claimExpression } from '../../language/print/claim.ts';
+import { bracketed, fenced, PRECEDENCE, relationSign, within } from '../../language/print/latexLayout.ts';
+import type { Abbreviations } from './abbreviations.ts';
+import type { Symbols } from './symbols.ts';
 
 export interface Term {
   readonly latex: string;

@@ -1,12 +1,12 @@
 /** Says how a reader gets the parts of a theorem that are code, and so cannot be typed from a display. */
 
-import type { Expr } from '../../language/ir/nodes.js';
-import { nameLatex, standardLatex } from '../../language/print/latexLayout.js';
-import { type Part, partsOfKind } from '../../model/definitions/parts.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { idOf } from '../../model/library/loadTheorem.js';
-import { builtinNameOf } from '../../model/reader/json.js';
-import { specOf } from '../../model/reader/theorem.js';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { nameLatex, standardLatex } from '../../language/print/latexLayout.ts';
+import { type Part, partsOfKind } from '../../model/definitions/parts.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { idOf } from '../../model/library/loadTheorem.ts';
+import { builtinNameOf } from '../../model/reader/json.ts';
+import { specOf } from '../../model/reader/theorem.ts';
 
 export function codeTexts(theorem: Theorem, parts: readonly Part[], typeset: (formula: Expr) => string): string[] {
   const id = idOf(theorem);

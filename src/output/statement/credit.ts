@@ -1,11 +1,11 @@
 /** Says whose claim it is, in the same words wherever a source is named. */
 
-import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.js';
-import { citation } from '../../model/definitions/reference.js';
-import { isCited, standingOf } from '../../model/definitions/standing.js';
-import { idOf } from '../../model/library/loadTheorem.js';
-import { prose } from './prose.js';
-import type { Stated } from './typesetTheorem.js';
+import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.ts';
+import { citation } from '../../model/definitions/reference.ts';
+import { isCited, standingOf } from '../../model/definitions/standing.ts';
+import { idOf } from '../../model/library/loadTheorem.ts';
+import { prose } from './prose.ts';
+import type { Stated } from './typesetTheorem.ts';
 
 export interface Credit {
   /** Only a claim that is published, proved by machine or derived in writing is a theorem. */

@@ -1,16 +1,16 @@
 /** Rewrites the parts of a claim, so that its display has the gradients and the terms that the engines compute. */
 
-import { COMPONENT } from '../../language/check/condition.js';
-import { objectiveNamed } from '../../language/check/oracleFunctions.js';
-import { reference, sampledComponent } from '../../language/ir/build.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { contains, isQuery, rewrite, subexpressions } from '../../language/ir/traverse.js';
-import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.js';
-import { formulasOf, mapFormulas, type Part, partsOfKind } from '../../model/definitions/parts.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { specOf } from '../../model/reader/theorem.js';
-import type { Library } from '../../model/simulation/setup/registry.js';
-import { withoutIdleTerms } from './idleTerms.js';
+import { COMPONENT } from '../../language/check/condition.ts';
+import { objectiveNamed } from '../../language/check/oracleFunctions.ts';
+import { reference, sampledComponent } from '../../language/ir/build.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { contains, isQuery, rewrite, subexpressions } from '../../language/ir/traverse.ts';
+import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.ts';
+import { formulasOf, mapFormulas, type Part, partsOfKind } from '../../model/definitions/parts.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { specOf } from '../../model/reader/theorem.ts';
+import type { Library } from '../../model/simulation/setup/registry.ts';
+import { withoutIdleTerms } from './idleTerms.ts';
 
 export function displayedParts(
   { theorem, library }: { readonly theorem: Theorem; readonly library: Library },

@@ -12,8 +12,8 @@
  *     x_{k+1} = x_k - η ∇f(x_k)/‖∇f(x_k)‖
  */
 
-import { apply, literal } from '../../language/ir/build.js';
-import type { Expr, Reference, Statement } from '../../language/ir/nodes.js';
+import { apply, literal } from '../../language/ir/build.ts';
+import type { Expr, Reference, Statement } from '../../language/ir/nodes.ts';
 import {
   indicesOf,
   isInitial,
@@ -25,8 +25,8 @@ import {
   references,
   rewrite,
   splitOffset,
-} from '../../language/ir/traverse.js';
-import { formulasOf, mapFormulas, type Part, type PartOf, partsOfKind } from '../../model/definitions/parts.js';
+} from '../../language/ir/traverse.ts';
+import { formulasOf, mapFormulas, type Part, type PartOf, partsOfKind } from '../../model/definitions/parts.ts';
 
 type Assignment = Extract<Statement, { kind: 'assign' }>;
 

@@ -1,12 +1,12 @@
 /** Writes a claim as LaTeX that a reader can copy into a paper. */
 
-import { latexText } from '../../common/latexText.js';
-import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.js';
-import { idOf } from '../../model/library/loadTheorem.js';
-import { wholeLatex } from './claimTerms.js';
-import { creditOf } from './credit.js';
-import { mapText, textOf, words } from './pieces.js';
-import { type Stated, typesetTheorem } from './typesetTheorem.js';
+import { latexText } from '../../common/latexText.ts';
+import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.ts';
+import { idOf } from '../../model/library/loadTheorem.ts';
+import { wholeLatex } from './claimTerms.ts';
+import { creditOf } from './credit.ts';
+import { mapText, textOf, words } from './pieces.ts';
+import { type Stated, typesetTheorem } from './typesetTheorem.ts';
 
 const withFormulas = (text: string): string => mapText(text, latexText, (latex) => `$${latex}$`);
 

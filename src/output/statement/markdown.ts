@@ -3,13 +3,13 @@
  * notebook that it does not trust.
  */
 
-import { escaped } from '../../common/escaped.js';
-import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.js';
-import { allClaims } from '../../model/definitions/theorem.js';
-import { wholeLatex } from './claimTerms.js';
-import { creditOf, standingText } from './credit.js';
-import { mapText, textOf, words } from './pieces.js';
-import { type Stated, typesetTheorem } from './typesetTheorem.js';
+import { escaped } from '../../common/escaped.ts';
+import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.ts';
+import { allClaims } from '../../model/definitions/theorem.ts';
+import { wholeLatex } from './claimTerms.ts';
+import { creditOf, standingText } from './credit.ts';
+import { mapText, textOf, words } from './pieces.ts';
+import { type Stated, typesetTheorem } from './typesetTheorem.ts';
 
 /** Escapes the signs that Markdown would read. */
 export const plain = (text: string): string =>

@@ -1,6 +1,6 @@
 /** The pieces of the sentences of a typeset theorem. Their formulas are LaTeX between dollar signs. */
 
-import { prose } from './prose.js';
+import { prose } from './prose.ts';
 
 export interface Piece {
   readonly text: string;

@@ -2,12 +2,12 @@
  * What `show` prints about a theorem besides its "Read as": each claim with its standing, and a method's pseudocode.
  */
 
-import { mathText } from '../../common/mathText.js';
-import { partsOfKind } from '../../model/definitions/parts.js';
-import { allClaims } from '../../model/definitions/theorem.js';
-import { printReading } from '../../model/reader/parts/reading.js';
-import { creditOf, standingText } from './credit.js';
-import { type Stated, typesetTheorem } from './typesetTheorem.js';
+import { mathText } from '../../common/mathText.ts';
+import { partsOfKind } from '../../model/definitions/parts.ts';
+import { allClaims } from '../../model/definitions/theorem.ts';
+import { printReading } from '../../model/reader/parts/reading.ts';
+import { creditOf, standingText } from './credit.ts';
+import { type Stated, typesetTheorem } from './typesetTheorem.ts';
 
 export interface ClaimText {
   readonly statement: string;

@@ -1,6 +1,6 @@
 /** Typesets the plain-text formulas in sentences with Unicode characters. */
 
-import { unicodeSymbol } from '../../common/greek.js';
+import { unicodeSymbol } from '../../common/greek.ts';
 
 const SUBSCRIPTS: Readonly<Record<string, string>> = { i: 'ᵢ', j: 'ⱼ', k: 'ₖ', t: 'ₜ', 0: '₀', 1: '₁', 2: '₂' };
 const SUPERSCRIPTS: Readonly<Record<string, string>> = {

@@ -1,7 +1,7 @@
 /** Reads the LaTeX that stands for a method in code. */
 
-import type { Expr } from '../../language/ir/nodes.js';
-import type { PartOf } from '../../model/definitions/parts.js';
+import type { Expr } from '../../language/ir/nodes.ts';
+import type { PartOf } from '../../model/definitions/parts.ts';
 
 /** Splits pseudocode at each `;\;`, `,\;` and `,\quad` outside of brackets. */
 function linesOf(latex: string): string[] {

@@ -1,10 +1,10 @@
 /** Typesets the range of a symbol. */
 
-import { numeralValue } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { isLiteral, plus } from '../../language/ir/traverse.js';
-import { fenced } from '../../language/print/latexLayout.js';
-import type { NumberSet, PartOf } from '../../model/definitions/parts.js';
+import { numeralValue } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { isLiteral, plus } from '../../language/ir/traverse.ts';
+import { fenced } from '../../language/print/latexLayout.ts';
+import type { NumberSet, PartOf } from '../../model/definitions/parts.ts';
 
 type Typeset = (formula: Expr) => string;
 

@@ -1,14 +1,14 @@
 /** Decides what a statement says about its initial point. The tests move a start that it leaves free. */
 
-import { START } from '../../language/check/condition.js';
-import { NOW } from '../../language/ir/build.js';
-import { numeralValue } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { contains, isQuery, isVariable, timeOf } from '../../language/ir/traverse.js';
-import { formulasOf, type Part } from '../../model/definitions/parts.js';
-import { restrictsStart } from '../../model/problems/assumption.js';
-import { SET_ASSUMPTIONS } from '../../model/reader/assumptions/implied.js';
-import type { Library } from '../../model/simulation/setup/registry.js';
+import { START } from '../../language/check/condition.ts';
+import { NOW } from '../../language/ir/build.ts';
+import { numeralValue } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { contains, isQuery, isVariable, timeOf } from '../../language/ir/traverse.ts';
+import { formulasOf, type Part } from '../../model/definitions/parts.ts';
+import { restrictsStart } from '../../model/problems/assumption.ts';
+import { SET_ASSUMPTIONS } from '../../model/reader/assumptions/implied.ts';
+import type { Library } from '../../model/simulation/setup/registry.ts';
 
 export interface Start {
   /** It is `given` by a range or a line of the method, `restricted` by a hypothesis, or else `free`. */

@@ -6,19 +6,19 @@
  * constant, as in α_k = α/√(k + 1). A sum over m gets another index if m is also a parameter.
  */
 
-import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
-import { COUNT, COUNTER, HORIZON, NOW, reference, variable } from '../../language/ir/build.js';
-import type { Expr, ExprOf, Notation, Reference, Variable } from '../../language/ir/nodes.js';
-import { ORACLE_NAMES } from '../../language/ir/primitives.js';
-import { hasTime, references, rewrite, subexpressions, substitute } from '../../language/ir/traverse.js';
-import { LatexPrinter } from '../../language/print/latex.js';
-import { atIteration, nameLatex } from '../../language/print/latexLayout.js';
-import { formulasOf, type Part, partsOfKind } from '../../model/definitions/parts.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { OF_METHOD } from '../../model/reader/parts/partsPrinter.js';
-import { declaredLatex } from '../../model/simulation/text/claimLatex.js';
-import { lettersOfAssumption } from './assumptionPhrases.js';
-import { assignedLetters } from './pseudocode.js';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.ts';
+import { COUNT, COUNTER, HORIZON, NOW, reference, variable } from '../../language/ir/build.ts';
+import type { Expr, ExprOf, Notation, Reference, Variable } from '../../language/ir/nodes.ts';
+import { ORACLE_NAMES } from '../../language/ir/primitives.ts';
+import { hasTime, references, rewrite, subexpressions, substitute } from '../../language/ir/traverse.ts';
+import { LatexPrinter } from '../../language/print/latex.ts';
+import { atIteration, nameLatex } from '../../language/print/latexLayout.ts';
+import { formulasOf, type Part, partsOfKind } from '../../model/definitions/parts.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { OF_METHOD } from '../../model/reader/parts/partsPrinter.ts';
+import { declaredLatex } from '../../model/simulation/text/claimLatex.ts';
+import { lettersOfAssumption } from './assumptionPhrases.ts';
+import { assignedLetters } from './pseudocode.ts';
 
 const ACCENTS = ['\\tilde', '\\hat', '\\check', '\\breve'];
 const INDEX_LETTERS = [...'ijlrsuvzpq'];
@@ -39,11 +39,10 @@ export class Symbols {
   private readonly accents = new Map<string, string>();
   /** The letters in use, each with its variables. A letter of the problem, such as f, has none. */
   private readonly owners = new Map<string, Variable[]>();
+  private readonly theorem: Theorem;
 
-  constructor(
-    private readonly theorem: Theorem,
-    parts: readonly Part[],
-  ) {
+  constructor(theorem: Theorem, parts: readonly Part[]) {
+    this.theorem = theorem;
     this.notation = theorem.notation ?? DEFAULT_NOTATION;
     this.printer = new LatexPrinter({ notation: this.notation, spelling: (of) => this.spelling(of), isExplicit: true });
     this.pseudocode = partsOfKind(parts, 'code').map(({ latex = '' }) => latex)[0];

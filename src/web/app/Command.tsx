@@ -1,6 +1,6 @@
 /** A command for a terminal, with a button that copies it. */
 
-import { CopyButton } from './CopyButton.js';
+import { CopyButton } from './CopyButton.tsx';
 
 export function Command({ text }: { readonly text: string }) {
   return (

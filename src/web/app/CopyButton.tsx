@@ -1,7 +1,7 @@
 /** A button that copies text to the clipboard. */
 
 import { useState } from 'preact/hooks';
-import { copyText } from './copy.js';
+import { copyText } from './copy.ts';
 
 interface Props {
   readonly text: string | (() => string);

@@ -1,8 +1,8 @@
 /** Words the results about a claim. The search, the lists and a theorem's page take their labels from here. */
 
-import type { ClaimRecord, RateEntry } from '../data/data.js';
-import { numberText } from './figure/scale.js';
-import { ATTAINED, isEquality, tightText } from './phrases.js';
+import type { ClaimRecord, RateEntry } from '../data/data.ts';
+import { numberText } from './figure/scale.ts';
+import { ATTAINED, isEquality, tightText } from './phrases.ts';
 
 /** Answers for the measured curve. Two linear rates always drift apart, so their ratio is no answer. */
 function curveText(rate: RateEntry | undefined): string | undefined {

@@ -1,6 +1,6 @@
 /** Breaks formulas that are too wide into pieces, because browsers do not break MathML across lines. */
-import { append, maxOf, minOf } from '../../common/arrays.js';
-import { inLine } from './inLine.js';
+import { append, maxOf, minOf } from '../../common/arrays.ts';
+import { inLine } from './inLine.ts';
 
 /** A formula is scaled down to this fraction before it is rewritten in inline form. */
 const MIN_SCALE_BEFORE_INLINE = 0.75;

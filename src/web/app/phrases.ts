@@ -1,8 +1,8 @@
 /** Phrases that describe ratios and counts. */
 
-import type { TheoremSummary } from '../data/data.js';
-import { rounded } from '../data/rounded.js';
-import { numberText } from './figure/scale.js';
+import type { TheoremSummary } from '../data/data.ts';
+import { rounded } from '../data/rounded.ts';
+import { numberText } from './figure/scale.ts';
 
 /** A bound counts as attained from this ratio on. */
 export const ATTAINED = 0.999;

@@ -4,7 +4,7 @@
  */
 
 import { useEffect } from 'preact/hooks';
-import { fitFormulas, joinFormulas } from './fitted.js';
+import { fitFormulas, joinFormulas } from './fitted.ts';
 
 /** The elements that may be wider than the page. */
 const WIDE = '.line, .term, .symbols > div, .scroll, .formula, .proof p, .list small, .near small, pre';

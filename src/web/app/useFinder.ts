@@ -1,8 +1,8 @@
 /** A hook for the search index. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { Finder } from '../../api/catalog/finder.js';
-import { theoremFinder } from './assets.js';
+import type { Finder } from '../../api/catalog/finder.ts';
+import { theoremFinder } from './assets.ts';
 
 /** Builds the search index when it is first needed. Returns undefined until it is ready. */
 export function useFinder(isNeeded: boolean): Finder | undefined {

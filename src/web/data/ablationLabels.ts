@@ -1,10 +1,10 @@
 /** Names what goes wrong in an ablation, in a few words. */
 
-import { numeralValue } from '../../language/ir/formula.js';
-import { formulaText } from '../../language/print/formula.js';
-import type { Ablation, Theorem } from '../../model/definitions/theorem.js';
-import { hypothesisOf } from '../../model/simulation/setup/hypotheses.js';
-import { prose } from '../../output/statement/prose.js';
+import { numeralValue } from '../../language/ir/formula.ts';
+import { formulaText } from '../../language/print/formula.ts';
+import type { Ablation, Theorem } from '../../model/definitions/theorem.ts';
+import { hypothesisOf } from '../../model/simulation/setup/hypotheses.ts';
+import { prose } from '../../output/statement/prose.ts';
 
 /** Describes a problem that lacks an assumption. */
 const LACKING: Readonly<Record<string, string>> = {

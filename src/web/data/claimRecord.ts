@@ -1,12 +1,12 @@
 /** Collects the results about each claim in one record, which the search, the lists and a theorem's page all show. */
 
-import { maxOf } from '../../common/arrays.js';
-import type { Verdict } from '../../engines/testing/verdict/verdict.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { perClaimChanges } from '../../model/simulation/cases/applyMutant.js';
-import { ablationLabels } from './ablationLabels.js';
-import type { ClaimRecord } from './data.js';
-import { rounded } from './rounded.js';
+import { maxOf } from '../../common/arrays.ts';
+import type { Verdict } from '../../engines/testing/verdict/verdict.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { perClaimChanges } from '../../model/simulation/cases/applyMutant.ts';
+import { ablationLabels } from './ablationLabels.ts';
+import type { ClaimRecord } from './data.ts';
+import { rounded } from './rounded.ts';
 
 export function claimRecord(theorem: Theorem, index: number, verdict: Verdict | undefined): ClaimRecord {
   const { is, expected, quantifier, proof } = theorem.claims[index];

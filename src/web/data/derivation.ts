@@ -3,12 +3,12 @@
  * section of theorems/derivations to which that text, or one of those sections, refers. The sections keep their order.
  */
 
-import { escaped } from '../../common/escaped.js';
-import { mathml } from '../../common/mathml.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import { prose } from '../../output/statement/prose.js';
-import { DERIVATIONS } from './derivations.generated.js';
-import { typesetText } from './typesetText.js';
+import { escaped } from '../../common/escaped.ts';
+import { mathml } from '../../common/mathml.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import { prose } from '../../output/statement/prose.ts';
+import { DERIVATIONS } from './derivations.generated.ts';
+import { typesetText } from './typesetText.ts';
 
 const REFERENCE = /(theorems\/derivations\/[\w-]+\.md)#([\w-]*)/g;
 const LINK = /\[([^\]]*)\]\(#([\w-]*)\)/g;

@@ -1,9 +1,9 @@
 /** Summarizes a proof in a few lines: its invariant, and the inequalities that a step uses. */
 
-import { caseOutline } from '../../engines/proofs/print/latex.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import type { Proof } from '../../model/definitions/proof.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
+import { caseOutline } from '../../engines/proofs/print/latex.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { Proof } from '../../model/definitions/proof.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
 
 /** A line of an argument, with its reason. */
 export interface OutlineLine {

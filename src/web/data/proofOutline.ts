@@ -1,20 +1,20 @@
 /** Builds the short outline of a proof that a theorem's page shows. */
 
-import { mathml } from '../../common/mathml.js';
-import { ownValue } from '../../common/records.js';
-import { isPointName } from '../../language/check/measure.js';
-import { splitIndexSuffix } from '../../language/check/references.js';
-import type { Fragment } from '../../language/print/latexLayout.js';
-import { standardLatex } from '../../language/print/latexLayout.js';
-import { latexOfSyntax } from '../../language/print/latexOfSyntax.js';
-import { parseClaim } from '../../language/syntax/parser.js';
-import type { Claim } from '../../model/definitions/claim.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { Typesetter } from '../../model/simulation/text/claimLatex.js';
-import { variableFor } from '../../model/simulation/text/describe.js';
-import type { WhyEntry } from './data.js';
-import { type Outline, outlineOf } from './outline.js';
-import { typesetText } from './typesetText.js';
+import { mathml } from '../../common/mathml.ts';
+import { ownValue } from '../../common/records.ts';
+import { isPointName } from '../../language/check/measure.ts';
+import { splitIndexSuffix } from '../../language/check/references.ts';
+import type { Fragment } from '../../language/print/latexLayout.ts';
+import { standardLatex } from '../../language/print/latexLayout.ts';
+import { latexOfSyntax } from '../../language/print/latexOfSyntax.ts';
+import { parseClaim } from '../../language/syntax/parser.ts';
+import type { Claim } from '../../model/definitions/claim.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { Typesetter } from '../../model/simulation/text/claimLatex.ts';
+import { variableFor } from '../../model/simulation/text/describe.ts';
+import type { WhyEntry } from './data.ts';
+import { type Outline, outlineOf } from './outline.ts';
+import { typesetText } from './typesetText.ts';
 
 /** The largest length of a line of LaTeX that a reader can take in at a glance. */
 const LONGEST = 260;

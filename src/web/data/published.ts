@@ -1,10 +1,10 @@
 /** Finds the origin of a known false claim. */
 
-import type { Claim } from '../../model/definitions/claim.js';
-import { citation } from '../../model/definitions/reference.js';
-import type { Library } from '../../model/simulation/setup/registry.js';
-import { prose } from '../../output/statement/prose.js';
-import type { Published } from './data.js';
+import type { Claim } from '../../model/definitions/claim.ts';
+import { citation } from '../../model/definitions/reference.ts';
+import type { Library } from '../../model/simulation/setup/registry.ts';
+import { prose } from '../../output/statement/prose.ts';
+import type { Published } from './data.ts';
 
 /**
  * Parses the summary of a false claim. 'folklore: small updates add up' has a quotation, and 'published: kingma2015'

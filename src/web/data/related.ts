@@ -1,8 +1,8 @@
 /** Finds the theorems that bound the same quantity for the same method. */
 
-import { formulaText } from '../../language/print/formula.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import type { Library } from '../../model/simulation/setup/registry.js';
+import { formulaText } from '../../language/print/formula.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import type { Library } from '../../model/simulation/setup/registry.ts';
 
 const MAX_RELATED = 8;
 

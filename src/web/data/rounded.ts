@@ -1,6 +1,6 @@
 /** Rounds the numbers of the report, to keep the page small. */
 
-import type { Picture } from '../session/picture.js';
+import type { Picture } from '../session/picture.ts';
 
 /** Rounds to five significant digits. */
 export function rounded(x: number): number {

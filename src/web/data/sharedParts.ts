@@ -5,7 +5,7 @@
  * shareParts({ claims: [{ rule: ['x'] }, { rule: ['x'] }] }); // { claims: [{ rule: ['x'] }, { rule: 0 }] }
  */
 
-import type { ClaimEntry } from './data.js';
+import type { ClaimEntry } from './data.ts';
 
 const PARTS = ['opening', 'rule', 'derivation'] as const;
 type Part = (typeof PARTS)[number];

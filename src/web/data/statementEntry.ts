@@ -1,11 +1,11 @@
 /** Converts a typeset theorem to the HTML that the page shows. */
 
-import { mathml } from '../../common/mathml.js';
-import type { Piece } from '../../output/statement/pieces.js';
-import { prose } from '../../output/statement/prose.js';
-import type { TypesetTheorem } from '../../output/statement/typesetTheorem.js';
-import type { SentenceEntry, StatementEntry } from './data.js';
-import { typesetText } from './typesetText.js';
+import { mathml } from '../../common/mathml.ts';
+import type { Piece } from '../../output/statement/pieces.ts';
+import { prose } from '../../output/statement/prose.ts';
+import type { TypesetTheorem } from '../../output/statement/typesetTheorem.ts';
+import type { SentenceEntry, StatementEntry } from './data.ts';
+import { typesetText } from './typesetText.ts';
 
 /** Moves a comma or a period into the piece of the formula before it, so that it cannot start a line. */
 function withTiedPunctuation(pieces: readonly Piece[]): Piece[] {

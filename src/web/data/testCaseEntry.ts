@@ -1,7 +1,7 @@
 /** Builds the command that runs a test case, for the page's "Run it yourself" section. */
 
-import { runLine } from '../../engines/testing/confirm/counterexample.js';
-import type { TestCaseEntry } from './data.js';
+import { runLine } from '../../engines/testing/confirm/counterexample.ts';
+import type { TestCaseEntry } from './data.ts';
 
 /** Longest command that is offered to be copied, in characters. */
 const MOST_COPIED = 1500;

@@ -1,7 +1,7 @@
 /** Typesets a sentence with inline LaTeX. */
 
-import { escaped } from '../../common/escaped.js';
-import { mathml } from '../../common/mathml.js';
+import { escaped } from '../../common/escaped.ts';
+import { mathml } from '../../common/mathml.ts';
 
 /** Converts the formulas between dollar signs to MathML. Punctuation after a formula stays on its line. */
 export function typesetText(text: string): string {

@@ -1,13 +1,13 @@
 /** States the theorem that the answers to a query give. */
 
-import type { AnsweredQuestion } from '../../engines/inference/answers.js';
-import { withRight } from '../../engines/inference/query.js';
-import { apply, literal } from '../../language/ir/build.js';
-import { symbolic } from '../../language/ir/formula.js';
-import type { Expr } from '../../language/ir/nodes.js';
-import { rewrite } from '../../language/ir/traverse.js';
-import { mapFormulas, type Part } from '../../model/definitions/parts.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
+import type { AnsweredQuestion } from '../../engines/inference/answers.ts';
+import { withRight } from '../../engines/inference/query.ts';
+import { apply, literal } from '../../language/ir/build.ts';
+import { symbolic } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
+import { rewrite } from '../../language/ir/traverse.ts';
+import { mapFormulas, type Part } from '../../model/definitions/parts.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 
 /**
  * Puts the inferred parameters in place of each `?`, and the inferred bound in place of the stated one. If the bound

@@ -5,33 +5,33 @@
  * formula for each `?` from computed worst cases (observations), and `proof` tries to prove that formula.
  */
 
-import { answerUnknowns, hasUnknowns } from '../../api/ask.js';
-import { check } from '../../api/check.js';
-import { type Control, reporter } from '../../common/control.js';
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { unicodeSymbol } from '../../common/greek.js';
-import { mathml } from '../../common/mathml.js';
-import type { Answer } from '../../engines/inference/answer.js';
-import type { AnsweredQuestion } from '../../engines/inference/answers.js';
-import { proved } from '../../engines/inference/confirm.js';
-import type { Question } from '../../engines/inference/query.js';
-import { rangeText } from '../../engines/inference/validity.js';
-import { type Observation, worstValue } from '../../engines/inference/values.js';
-import { leftSideTitle } from '../../engines/reproduce/plan/sharedMeasure.js';
-import { DEFAULT_NOTATION } from '../../language/check/prelude.js';
-import { partsOfKind } from '../../model/definitions/parts.js';
-import { allClaims } from '../../model/definitions/theorem.js';
-import type { LoadedTheorem } from '../../model/simulation/setup/registry.js';
-import { explainFindings, headline } from '../../output/format/explain.js';
-import { answerFormulas } from '../../output/format/markdown.js';
-import { theoremLatex } from '../../output/statement/latex.js';
-import { prose } from '../../output/statement/prose.js';
-import { typesetTheorem } from '../../output/statement/typesetTheorem.js';
-import { statementEntry } from '../data/statementEntry.js';
-import { answeredTheorem } from './answeredTheorem.js';
-import type { AskAnswer, AskFound, AskRequest, Checked, QueryStatement } from './askProtocol.js';
-import { attainingCurve } from './attaining.js';
-import { formError, readForm } from './form.js';
+import { answerUnknowns, hasUnknowns } from '../../api/ask.ts';
+import { check } from '../../api/check.ts';
+import { type Control, reporter } from '../../common/control.ts';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { unicodeSymbol } from '../../common/greek.ts';
+import { mathml } from '../../common/mathml.ts';
+import type { Answer } from '../../engines/inference/answer.ts';
+import type { AnsweredQuestion } from '../../engines/inference/answers.ts';
+import { proved } from '../../engines/inference/confirm.ts';
+import type { Question } from '../../engines/inference/query.ts';
+import { rangeText } from '../../engines/inference/validity.ts';
+import { type Observation, worstValue } from '../../engines/inference/values.ts';
+import { leftSideTitle } from '../../engines/reproduce/plan/sharedMeasure.ts';
+import { DEFAULT_NOTATION } from '../../language/check/prelude.ts';
+import { partsOfKind } from '../../model/definitions/parts.ts';
+import { allClaims } from '../../model/definitions/theorem.ts';
+import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
+import { explainFindings, headline } from '../../output/format/explain.ts';
+import { answerFormulas } from '../../output/format/markdown.ts';
+import { theoremLatex } from '../../output/statement/latex.ts';
+import { prose } from '../../output/statement/prose.ts';
+import { typesetTheorem } from '../../output/statement/typesetTheorem.ts';
+import { statementEntry } from '../data/statementEntry.ts';
+import { answeredTheorem } from './answeredTheorem.ts';
+import type { AskAnswer, AskFound, AskRequest, Checked, QueryStatement } from './askProtocol.ts';
+import { attainingCurve } from './attaining.ts';
+import { formError, readForm } from './form.ts';
 
 /** The number of iterations that the figure of the worst-case function shows. */
 const FIGURE_STEPS = 6;

@@ -1,12 +1,12 @@
 /** The messages between the page and its worker for a typed query. */
 
-import type { Progress } from '../../common/control.js';
-import type { ErrorFacts } from '../../common/errors.js';
-import type { AnswerStatus } from '../../engines/inference/answer.js';
-import type { Verdict } from '../../engines/testing/verdict/verdict.js';
-import type { Headline } from '../../output/format/explain.js';
-import type { StatementEntry } from '../data/data.js';
-import type { AttainingCurve } from './attaining.js';
+import type { Progress } from '../../common/control.ts';
+import type { ErrorFacts } from '../../common/errors.ts';
+import type { AnswerStatus } from '../../engines/inference/answer.ts';
+import type { Verdict } from '../../engines/testing/verdict/verdict.ts';
+import type { Headline } from '../../output/format/explain.ts';
+import type { StatementEntry } from '../data/data.ts';
+import type { AttainingCurve } from './attaining.ts';
 
 export const FIELDS = ['assumes', 'method', 'where', 'claim'] as const;
 export type Field = (typeof FIELDS)[number];

@@ -1,10 +1,10 @@
 /** Finds a Huber function that attains a tight bound, for the figure next to an answer. */
 
-import { seriesOf } from '../../api/experiments/seriesData.js';
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { type Curve, pictureOf } from './picture.js';
+import { seriesOf } from '../../api/experiments/seriesData.ts';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { type Curve, pictureOf } from './picture.ts';
 
 /** A function of one variable that attains the worst case after k iterations, with the run on it. */
 export interface AttainingCurve {

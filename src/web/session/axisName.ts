@@ -1,8 +1,8 @@
 /** Labels the horizontal axis of a theorem's figure. */
 
-import { unicodeSymbol } from '../../common/greek.js';
-import { standardSymbol } from '../../language/ir/symbolTable.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
+import { unicodeSymbol } from '../../common/greek.ts';
+import { standardSymbol } from '../../language/ir/symbolTable.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
 
 /** The number of characters that fit below a figure on a phone. */
 const MAX_LENGTH = 46;

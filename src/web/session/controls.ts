@@ -1,22 +1,22 @@
 /** Builds the controls (sliders) of an interactive figure, and applies the user's settings to its test case. */
 
-import { unicodeSymbol } from '../../common/greek.js';
-import { compile } from '../../language/ir/formula.js';
-import { standardSymbol } from '../../language/ir/symbolTable.js';
-import { formulaText } from '../../language/print/formula.js';
-import type { ParameterRule, TheoremPresentation } from '../../model/definitions/theorem.js';
-import { AXES } from '../../model/problems/assumption.js';
-import { isOfFamily } from '../../model/simulation/setup/hypotheses.js';
-import { scenarioNamed } from '../../model/simulation/setup/registry.js';
-import { floatScopeOf } from '../../model/simulation/setup/symbolValues.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { floatField } from '../../numerics/spaces/float64.js';
-import type { Scalar } from '../../numerics/spaces/space.js';
-import { shortDescription } from './axisName.js';
-import type { Control, ControlValues } from './control.js';
-import { type InstanceControl, instanceControls } from './instanceControls.js';
-import { formulaText as withGreekLetters } from './symbols.js';
+import { unicodeSymbol } from '../../common/greek.ts';
+import { compile } from '../../language/ir/formula.ts';
+import { standardSymbol } from '../../language/ir/symbolTable.ts';
+import { formulaText } from '../../language/print/formula.ts';
+import type { ParameterRule, TheoremPresentation } from '../../model/definitions/theorem.ts';
+import { AXES } from '../../model/problems/assumption.ts';
+import { isOfFamily } from '../../model/simulation/setup/hypotheses.ts';
+import { scenarioNamed } from '../../model/simulation/setup/registry.ts';
+import { floatScopeOf } from '../../model/simulation/setup/symbolValues.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { floatField } from '../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../numerics/spaces/space.ts';
+import { shortDescription } from './axisName.ts';
+import type { Control, ControlValues } from './control.ts';
+import { type InstanceControl, instanceControls } from './instanceControls.ts';
+import { formulaText as withGreekLetters } from './symbols.ts';
 
 /** The largest number of controls of one figure. */
 const MAX_CONTROLS = 8;

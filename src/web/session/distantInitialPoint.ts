@@ -1,12 +1,12 @@
 /** Moves the initial point of a test case away from the minimizer, so that a figure shows convergence. */
 
-import { seriesOf } from '../../api/experiments/seriesData.js';
-import { maxOf } from '../../common/arrays.js';
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { freeSymbols } from '../../language/ir/formula.js';
-import { scenarioNamed } from '../../model/simulation/setup/registry.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
+import { seriesOf } from '../../api/experiments/seriesData.ts';
+import { maxOf } from '../../common/arrays.ts';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { freeSymbols } from '../../language/ir/formula.ts';
+import { scenarioNamed } from '../../model/simulation/setup/registry.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 
 /** The ratio of the initial distance to the final one. */
 const DISTANCE_FACTOR = 10;

@@ -1,12 +1,12 @@
 /** Reads the form of the Ask page as a theorem, and finds the field that an error is about. */
 
-import { builtinRegistry } from '../../api/builtinRegistry.js';
-import { formatTheoremFile, theoremFromJson, UNTITLED_ID } from '../../api/theoremJson.js';
-import { BoundlabError, type UnsupportedError } from '../../common/errors.js';
-import type { LoadedTheorem } from '../../model/simulation/setup/registry.js';
-import { requirementsOf } from '../../model/simulation/setup/registry.js';
-import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { FIELDS, type FormError, type TheoremForm } from './askProtocol.js';
+import { builtinRegistry } from '../../api/builtinRegistry.ts';
+import { formatTheoremFile, theoremFromJson, UNTITLED_ID } from '../../api/theoremJson.ts';
+import { BoundlabError, type UnsupportedError } from '../../common/errors.ts';
+import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
+import { requirementsOf } from '../../model/simulation/setup/registry.ts';
+import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { FIELDS, type FormError, type TheoremForm } from './askProtocol.ts';
 
 const linesOf = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
 

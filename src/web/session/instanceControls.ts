@@ -1,10 +1,10 @@
 /** Derives sliders and selectors from the generator of an instance. */
 
-import { maxOf, minOf } from '../../common/arrays.js';
-import { unicodeSymbol } from '../../common/greek.js';
-import type { GeneratorForm, InstanceGenerator } from '../../model/problems/generators.js';
-import type { Control, ControlValue, Group } from './control.js';
-import { lengthOf, resized, withLargest, withMagnitude, withSpread } from './lists.js';
+import { maxOf, minOf } from '../../common/arrays.ts';
+import { unicodeSymbol } from '../../common/greek.ts';
+import type { GeneratorForm, InstanceGenerator } from '../../model/problems/generators.ts';
+import type { Control, ControlValue, Group } from './control.ts';
+import { lengthOf, resized, withLargest, withMagnitude, withSpread } from './lists.ts';
 
 /** A control, with the function that applies its value to the instance. */
 export interface InstanceControl {

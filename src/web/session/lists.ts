@@ -1,8 +1,8 @@
 /** Resizes and rescales the lists in an instance when the user moves a slider. */
 
-import { maxOf, minOf } from '../../common/arrays.js';
-import { type InstanceGenerator, type Sizes, sample } from '../../model/problems/generators.js';
-import { hash } from '../../numerics/random.js';
+import { maxOf, minOf } from '../../common/arrays.ts';
+import { type InstanceGenerator, type Sizes, sample } from '../../model/problems/generators.ts';
+import { hash } from '../../numerics/random.ts';
 
 /** Returns the length of the first list that has the given size symbol. */
 export function lengthOf(shape: InstanceGenerator<unknown>, value: unknown, size: string): number | undefined {

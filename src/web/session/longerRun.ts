@@ -1,11 +1,11 @@
 /** Lengthens the short run of a test case, so that a figure shows convergence. */
 
-import { seriesOf } from '../../api/experiments/seriesData.js';
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { abortingAfter, WORK_PER_SECOND } from '../../common/work.js';
-import { violatedHypotheses } from '../../model/simulation/cases/userTestCase.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
+import { seriesOf } from '../../api/experiments/seriesData.ts';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { abortingAfter, WORK_PER_SECOND } from '../../common/work.ts';
+import { violatedHypotheses } from '../../model/simulation/cases/userTestCase.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 
 /** A run with fewer iterations is lengthened to `LONG_RUN`. */
 const SHORT_RUN = 10;

@@ -3,20 +3,20 @@
  * graph.
  */
 
-import { maxOf } from '../../common/arrays.js';
-import { UnsupportedError } from '../../common/errors.js';
-import type { Network, Problem } from '../../model/problems/problem.js';
-import type { ProblemSetup } from '../../model/problems/problemSetup.js';
-import { methodParameters } from '../../model/simulation/run/methodParameters.js';
-import { buildSetup } from '../../model/simulation/setup/buildSetup.js';
-import { interpretFloat } from '../../model/simulation/setup/interpret.js';
-import { scopeOf } from '../../model/simulation/setup/symbolValues.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { sharedArena } from '../../numerics/arena.js';
-import { plainKernels } from '../../numerics/kernels.js';
-import { seededStreams } from '../../numerics/random.js';
-import { floatField, floatsOf } from '../../numerics/spaces/float64.js';
+import { maxOf } from '../../common/arrays.ts';
+import { UnsupportedError } from '../../common/errors.ts';
+import type { Network, Problem } from '../../model/problems/problem.ts';
+import type { ProblemSetup } from '../../model/problems/problemSetup.ts';
+import { methodParameters } from '../../model/simulation/run/methodParameters.ts';
+import { buildSetup } from '../../model/simulation/setup/buildSetup.ts';
+import { interpretFloat } from '../../model/simulation/setup/interpret.ts';
+import { scopeOf } from '../../model/simulation/setup/symbolValues.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { sharedArena } from '../../numerics/arena.ts';
+import { plainKernels } from '../../numerics/kernels.ts';
+import { seededStreams } from '../../numerics/random.ts';
+import { floatField, floatsOf } from '../../numerics/spaces/float64.ts';
 
 /** A picture of a test case, as plain data. */
 export type Picture = Curve | Plane | Spectrum | Graph | Iterates;

@@ -2,13 +2,13 @@
  * Typesets a proof when its page is opened. That takes as long as checking it, which is too long for a whole report.
  */
 
-import { mathml } from '../../common/mathml.js';
-import type { Line } from '../../engines/proofs/print/formulas.js';
-import { printProof, proofLatex } from '../../engines/proofs/print/latex.js';
-import { checkClaim } from '../../engines/proofs/prove.js';
-import type { Theorem } from '../../model/definitions/theorem.js';
-import { typesetText } from '../data/typesetText.js';
-import type { TypesetProof } from './protocol.js';
+import { mathml } from '../../common/mathml.ts';
+import type { Line } from '../../engines/proofs/print/formulas.ts';
+import { printProof, proofLatex } from '../../engines/proofs/print/latex.ts';
+import { checkClaim } from '../../engines/proofs/prove.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
+import { typesetText } from '../data/typesetText.ts';
+import type { TypesetProof } from './protocol.ts';
 
 function lineHtml(line: Line): string {
   if (typeof line === 'string') return `<p>${typesetText(line)}</p>`;

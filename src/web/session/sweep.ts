@@ -1,12 +1,12 @@
 /** Evaluates a claim along the range of one slider. */
 
-import { seriesOf } from '../../api/experiments/seriesData.js';
-import { BoundlabError, UnsupportedError } from '../../common/errors.js';
-import { abortingAfter, WORK_PER_SECOND } from '../../common/work.js';
-import type { TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import { type Slider, valueAt } from './control.js';
-import { withControlValues } from './controls.js';
+import { seriesOf } from '../../api/experiments/seriesData.ts';
+import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
+import { abortingAfter, WORK_PER_SECOND } from '../../common/work.ts';
+import type { TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { type Slider, valueAt } from './control.ts';
+import { withControlValues } from './controls.ts';
 
 /** Both sides of a claim at several values of a slider, each at the iteration with the largest ratio. */
 export interface Sweep {

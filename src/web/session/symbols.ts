@@ -1,6 +1,6 @@
 /** Writes formulas as Unicode text. */
 
-import { unicodeSymbol } from '../../common/greek.js';
+import { unicodeSymbol } from '../../common/greek.ts';
 
 /** A formula in a line of text: '(1 - 2·μ·η)^k·Δ'. */
 export function formulaText(formula: string): string {

@@ -3,26 +3,26 @@
  * 'drops' and 'lacks'.
  */
 
-import { type Series, seriesOf } from '../../api/experiments/seriesData.js';
-import { maxOf } from '../../common/arrays.js';
-import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.js';
-import type { Ablation } from '../../model/definitions/theorem.js';
-import { AXES } from '../../model/problems/assumption.js';
-import { closureOfNames } from '../../model/problems/facts.js';
-import { changeTheorem, perClaimChanges } from '../../model/simulation/cases/applyMutant.js';
+import { type Series, seriesOf } from '../../api/experiments/seriesData.ts';
+import { maxOf } from '../../common/arrays.ts';
+import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.ts';
+import type { Ablation } from '../../model/definitions/theorem.ts';
+import { AXES } from '../../model/problems/assumption.ts';
+import { closureOfNames } from '../../model/problems/facts.ts';
+import { changeTheorem, perClaimChanges } from '../../model/simulation/cases/applyMutant.ts';
 import {
   AS_GIVEN,
   AttemptsExhausted,
   drawTestCase,
   type ScenarioCombination,
-} from '../../model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../model/simulation/cases/scenarioCombinations.js';
-import { outsideTheorem } from '../../model/simulation/cases/userTestCase.js';
-import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.js';
-import { candidates, type Library, requirementsOf, rules } from '../../model/simulation/setup/registry.js';
-import { scenarioLabel, type TestCase } from '../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.js';
-import type { TestCaseGroup } from './testCaseGroup.js';
+} from '../../model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../model/simulation/cases/scenarioCombinations.ts';
+import { outsideTheorem } from '../../model/simulation/cases/userTestCase.ts';
+import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.ts';
+import { candidates, type Library, requirementsOf, rules } from '../../model/simulation/setup/registry.ts';
+import { scenarioLabel, type TestCase } from '../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import type { TestCaseGroup } from './testCaseGroup.ts';
 
 /** A test case in the page's menu. */
 export interface TestCaseOption {
@@ -63,8 +63,10 @@ export class TestCaseChoices {
   private readonly near: readonly Openable[];
   /** The test cases that lack an assumption. They are computed on demand, since each takes a run. */
   private far: readonly Openable[] | undefined;
+  readonly underTest: TheoremUnderTest;
 
-  constructor(readonly underTest: TheoremUnderTest) {
+  constructor(underTest: TheoremUnderTest) {
+    this.underTest = underTest;
     this.near = [...this.attaining(), ...this.fitting(), ...this.counterexamples()];
   }
 

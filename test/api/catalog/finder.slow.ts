@@ -1,12 +1,12 @@
 /** Tests the search for theorems on queries as people type them. */
 
 import { describe, expect, it } from 'vitest';
-import { findables } from '../../../src/api/catalog/findables.js';
-import { Finder } from '../../../src/api/catalog/finder.js';
-import { toIndexEntry } from '../../../src/api/catalog/indexed.js';
-import { methodKey } from '../../../src/api/catalog/terms.js';
-import { isMethodRow, listPositions, selectRows, surveyRows } from '../../../src/api/survey/rows.js';
-import { library } from '../../support/library.js';
+import { findables } from '../../../src/api/catalog/findables.ts';
+import { Finder } from '../../../src/api/catalog/finder.ts';
+import { toIndexEntry } from '../../../src/api/catalog/indexed.ts';
+import { methodKey } from '../../../src/api/catalog/terms.ts';
+import { isMethodRow, listPositions, selectRows, surveyRows } from '../../../src/api/survey/rows.ts';
+import { library } from '../../support/library.ts';
 
 /** Queries, each with a pattern for the id that should come first. */
 type Asked = readonly (readonly [query: string, first: RegExp])[];

@@ -14,15 +14,17 @@ import { setTimeout } from 'node:timers/promises';
 export class Daemons {
   readonly folder = mkdtempSync(join(tmpdir(), 'boundlab-cluster-'));
   private readonly running: ChildProcess[] = [];
+  private readonly env: NodeJS.ProcessEnv;
+  private readonly sources: string;
 
   /**
    * @param env - The environment of the servers.
    * @param sources - The packages that provide them, for error messages.
    */
-  constructor(
-    private readonly env: NodeJS.ProcessEnv,
-    private readonly sources: string,
-  ) {}
+  constructor(env: NodeJS.ProcessEnv, sources: string) {
+    this.env = env;
+    this.sources = sources;
+  }
 
   readonly at = (name: string): string => join(this.folder, name);
 

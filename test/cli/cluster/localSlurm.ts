@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { hostname, userInfo } from 'node:os';
-import { Daemons } from './daemons.js';
+import { Daemons } from './daemons.ts';
 
 /** The controller, one node and the munge authentication service, all running as the current user. */
 export interface LocalSlurm {

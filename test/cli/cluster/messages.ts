@@ -1,7 +1,7 @@
 /** Logs the commands of the tests on real clusters, which take minutes. */
 
 import { spawn } from 'node:child_process';
-import { type Ended, MAIN } from '../boundlab.js';
+import { type Ended, MAIN } from '../boundlab.ts';
 
 /** Runs boundlab in a child process, and echoes the command and its stderr. */
 export function runLogged(line: string, { cwd, env }: { cwd: string; env: NodeJS.ProcessEnv }): Promise<Ended> {

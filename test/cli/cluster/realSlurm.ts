@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { type LocalSlurm, startSlurm } from './localSlurm.js';
-import { runLogged, withoutStoredMark } from './messages.js';
+import { type LocalSlurm, startSlurm } from './localSlurm.ts';
+import { runLogged, withoutStoredMark } from './messages.ts';
 
 /** The theorems of the test with killed shards. `SLURM_CHECKS='*'` selects the entire handbook. */
 const CHECKED = (process.env.SLURM_CHECKS ?? 'gd/* momentum/*').split(' ');

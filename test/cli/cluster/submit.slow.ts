@@ -5,10 +5,10 @@ import { chmodSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { listTasks, selectShard } from '../../../src/api/tasks.js';
-import { formatRanges } from '../../../src/cli/cluster/slurm.js';
-import { shellLine } from '../../../src/common/shell.js';
-import { CHEAP_THEOREM, type Ended, emptyFolder, MAIN } from '../boundlab.js';
+import { listTasks, selectShard } from '../../../src/api/tasks.ts';
+import { formatRanges } from '../../../src/cli/cluster/slurm.ts';
+import { shellLine } from '../../../src/common/shell.ts';
+import { CHEAP_THEOREM, type Ended, emptyFolder, MAIN } from '../boundlab.ts';
 
 /**
  * A fake sbatch that runs the script, or each task of its array, immediately. `npm run test:external -- slurm` uses a

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
+import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.ts';
 
 const theoremText = (claim: string, parameters = "{ h: '(0, 1]', eta: 'h/L' }"): string =>
   `import { theorem } from 'boundlab';

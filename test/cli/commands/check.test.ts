@@ -2,8 +2,8 @@
 
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { emptyFolder, writeTheorem } from '../boundlab.js';
-import { expectOutput, KNOWN_FALSE, TRUE } from './checkFixtures.js';
+import { emptyFolder, writeTheorem } from '../boundlab.ts';
+import { expectOutput, KNOWN_FALSE, TRUE } from './checkFixtures.ts';
 
 const STEP = 'x+ = x - ∇f(x)/L';
 const inline = (claim: string): string[] => [STEP, '--assume', 'convex', '--claim', claim];

@@ -1,7 +1,7 @@
 /** Definitions that the tests of the `check` command share. */
 
 import { expect } from 'vitest';
-import { boundlab, emptyFolder } from '../boundlab.js';
+import { boundlab, emptyFolder } from '../boundlab.ts';
 
 export const TRUE = ['gd/convex-last-iterate-exact', 'model-compression/stochastic-rounding'];
 export const KNOWN_FALSE = 'momentum/heavy-ball-counterexample';

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import type { Verdict } from '../../../src/engines/testing/verdict/verdict.js';
-import { byTier } from '../../support/tiers.js';
-import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.js';
-import { expectOutput, KNOWN_FALSE, TRUE, withoutTimings } from './checkFixtures.js';
+import type { Verdict } from '../../../src/engines/testing/verdict/verdict.ts';
+import { byTier } from '../../support/tiers.ts';
+import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.ts';
+import { expectOutput, KNOWN_FALSE, TRUE, withoutTimings } from './checkFixtures.ts';
 
 const MANY = [...TRUE, KNOWN_FALSE, 'gd/pl-linear'];
 

@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { Verdict } from '../../../src/engines/testing/verdict/verdict.js';
-import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.js';
-import { expectOutput, TRUE, withoutTimings } from './checkFixtures.js';
+import type { Verdict } from '../../../src/engines/testing/verdict/verdict.ts';
+import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.ts';
+import { expectOutput, TRUE, withoutTimings } from './checkFixtures.ts';
 
 const STEP = 'x+ = x - ∇f(x)/L';
 const inline = (claim: string): string[] => [STEP, '--assume', 'convex', '--claim', claim];

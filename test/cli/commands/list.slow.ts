@@ -1,9 +1,9 @@
 /** Tests the `list` and `builtins` commands. */
 
 import { describe, expect, it } from 'vitest';
-import * as schedules from '../../../src/model/library/schedules.js';
-import { library } from '../../support/library.js';
-import { boundlab, jsonLines, start } from '../boundlab.js';
+import * as schedules from '../../../src/model/library/schedules.ts';
+import { library } from '../../support/library.ts';
+import { boundlab, jsonLines, start } from '../boundlab.ts';
 
 describe('boundlab list', () => {
   it('prints expectations as E[...], and expands abbreviations', async () => {

@@ -5,7 +5,7 @@ import { mkdirSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { boundlab, emptyFolder, writeText } from '../boundlab.js';
+import { boundlab, emptyFolder, writeText } from '../boundlab.ts';
 
 const ROOT = fileURLToPath(new URL('../../../', import.meta.url));
 

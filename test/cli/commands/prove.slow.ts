@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { boundlab, emptyFolder, writeText } from '../boundlab.js';
+import { boundlab, emptyFolder, writeText } from '../boundlab.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 

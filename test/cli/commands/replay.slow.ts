@@ -3,11 +3,11 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { CounterexampleFile } from '../../../src/cli/theorems/counterexampleFile.js';
-import type { Replay } from '../../../src/engines/testing/stages/replay.js';
-import type { Counterexample, Verdict } from '../../../src/engines/testing/verdict/verdict.js';
-import { check, theorem } from '../../../src/index.js';
-import { BOUND, boundlab, type Ended, emptyFolder, jsonLines, writeText, writeTheorem } from '../boundlab.js';
+import type { CounterexampleFile } from '../../../src/cli/theorems/counterexampleFile.ts';
+import type { Replay } from '../../../src/engines/testing/stages/replay.ts';
+import type { Counterexample, Verdict } from '../../../src/engines/testing/verdict/verdict.ts';
+import { check, theorem } from '../../../src/index.ts';
+import { BOUND, boundlab, type Ended, emptyFolder, jsonLines, writeText, writeTheorem } from '../boundlab.ts';
 
 const TOO_SMALL = 'L*D^2 / (4*k*h + 2.01)';
 const writeFalseTheorem = (folder: string): string => writeTheorem(folder, 'too-small', [[BOUND, TOO_SMALL]]);

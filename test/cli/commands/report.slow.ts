@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { decodeBase64 } from '../../../src/web/packing.js';
-import { boundlab, emptyFolder, ONE_ERROR } from '../boundlab.js';
+import { decodeBase64 } from '../../../src/web/packing.ts';
+import { boundlab, emptyFolder, ONE_ERROR } from '../boundlab.ts';
 
 describe('boundlab report', () => {
   const few = ['gd/convex-last-iterate-exact', 'momentum/heavy-ball-counterexample'];

@@ -2,9 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Reproduction } from '../../../src/engines/reproduce/result/reproduction.js';
-import { exampleFiles } from '../../docs/pages.js';
-import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.js';
+import type { Reproduction } from '../../../src/engines/reproduce/result/reproduction.ts';
+import { exampleFiles } from '../../docs/pages.ts';
+import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.ts';
 
 const NESTEROV = 'momentum/nesterov-convex';
 const { text: example } = exampleFiles('ts').find(({ name }) => name === 'my-rate.ts')!;

@@ -1,8 +1,8 @@
 /** Tests the `run` command: its table, its choice of the problem, and diverging runs. */
 
 import { describe, expect, it } from 'vitest';
-import type { SimulationTable } from '../../../src/api/experiments/simulateTestCase.js';
-import { boundlab, jsonLines } from '../boundlab.js';
+import type { SimulationTable } from '../../../src/api/experiments/simulateTestCase.ts';
+import { boundlab, jsonLines } from '../boundlab.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 

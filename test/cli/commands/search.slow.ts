@@ -1,9 +1,9 @@
 /** Tests the long adversarial search of `check --budget` and `check --evaluations`. */
 
 import { describe, expect, it } from 'vitest';
-import type { Exploration } from '../../../src/engines/testing/search/explore.js';
-import type { Verdict } from '../../../src/engines/testing/verdict/verdict.js';
-import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.js';
+import type { Exploration } from '../../../src/engines/testing/search/explore.ts';
+import type { Verdict } from '../../../src/engines/testing/verdict/verdict.ts';
+import { BOUND, boundlab, emptyFolder, jsonLines, writeTheorem } from '../boundlab.ts';
 
 describe('boundlab check --budget and --evaluations', () => {
   it('finds the same largest ratio with any number of workers', async () => {

@@ -1,7 +1,7 @@
 /** Tests the sections that the `show` command prints. */
 
 import { describe, expect, it } from 'vitest';
-import { boundlab, emptyFolder, writeTheorem } from '../boundlab.js';
+import { boundlab, emptyFolder, writeTheorem } from '../boundlab.ts';
 
 describe('boundlab show', () => {
   it('states claims, assumptions, method, tight case, mutants, and source, without LaTeX', async () => {

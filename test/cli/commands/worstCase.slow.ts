@@ -3,9 +3,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { solveSdp } from '../../../src/numerics/sdp/solve.js';
-import { fromSdpa } from '../../support/fromSdpa.js';
-import { boundlab, emptyFolder, jsonLines, ONE_ERROR, writeText, writeTheorem } from '../boundlab.js';
+import { solveSdp } from '../../../src/numerics/sdp/solve.ts';
+import { fromSdpa } from '../../support/fromSdpa.ts';
+import { boundlab, emptyFolder, jsonLines, ONE_ERROR, writeText, writeTheorem } from '../boundlab.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 

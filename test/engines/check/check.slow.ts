@@ -1,27 +1,27 @@
 /** Tests the stages of `check` on small theorems. */
 
 import { describe, expect, it } from 'vitest';
-import { ScenarioError } from '../../../src/common/errors.js';
-import { checkRescaling } from '../../../src/engines/testing/stages/unitsStage.js';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { computation } from '../../../src/model/library/computations/computation.js';
-import { gap } from '../../../src/model/library/measures/gaps.js';
-import { gradientDescent, stochasticGradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { square } from '../../../src/model/problems/functions/links.js';
-import { separable } from '../../../src/model/problems/functions/ridges.js';
-import { real, record } from '../../../src/model/problems/generators.js';
-import { scenario } from '../../../src/model/problems/scenario.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { measure } from '../../../src/model/simulation/define/defineMeasure.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import type { Library } from '../../../src/model/simulation/setup/registry.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
-import { stated, type TestText } from '../../support/stated.js';
-import { byTier } from '../../support/tiers.js';
+import { ScenarioError } from '../../../src/common/errors.ts';
+import { checkRescaling } from '../../../src/engines/testing/stages/unitsStage.ts';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { computation } from '../../../src/model/library/computations/computation.ts';
+import { gap } from '../../../src/model/library/measures/gaps.ts';
+import { gradientDescent, stochasticGradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { square } from '../../../src/model/problems/functions/links.ts';
+import { separable } from '../../../src/model/problems/functions/ridges.ts';
+import { real, record } from '../../../src/model/problems/generators.ts';
+import { scenario } from '../../../src/model/problems/scenario.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { measure } from '../../../src/model/simulation/define/defineMeasure.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import type { Library } from '../../../src/model/simulation/setup/registry.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
+import { stated, type TestText } from '../../support/stated.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const text: TestText = {
   title: 'test',

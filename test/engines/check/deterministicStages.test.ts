@@ -1,10 +1,10 @@
 /** Tests how an inconclusive worst case is weighed against a proof. */
 import { expect, it } from 'vitest';
-import { DeterministicStages } from '../../../src/engines/check/deterministicStages.js';
-import { type WorstCaseResult, worstCaseStage } from '../../../src/engines/testing/stages/worstCaseStage.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { DeterministicStages } from '../../../src/engines/check/deterministicStages.ts';
+import { type WorstCaseResult, worstCaseStage } from '../../../src/engines/testing/stages/worstCaseStage.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const PROOF = { conclusion: { 'bounded-below(x)': '1' } };
 const SUSPECT = { hasSignOfViolation: true };

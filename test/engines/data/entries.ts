@@ -1,4 +1,4 @@
-import type { ModelMatrix } from '../../../src/engines/data/modelMatrix.js';
+import type { ModelMatrix } from '../../../src/engines/data/modelMatrix.ts';
 
 /** Lists all entries of a matrix, row after row. */
 export const entriesOf = (matrix: ModelMatrix): number[] =>

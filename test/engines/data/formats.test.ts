@@ -1,7 +1,7 @@
 /** Tests how the bytes of a data file are unpacked and decoded, and how other formats are named. */
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { CLEAN, read, withColumn } from './savedTable.js';
+import { CLEAN, read, withColumn } from './savedTable.ts';
 
 const latin = (text: string) => Buffer.from(text, 'latin1');
 

@@ -1,6 +1,6 @@
 /** Saves one table in the ways of spreadsheets, pandas, NumPy and R, and expects the same data or a named ambiguity. */
 import { describe, expect, it } from 'vitest';
-import { CLEAN, join, NAMES, ROWS, read, withColumn } from './savedTable.js';
+import { CLEAN, join, NAMES, ROWS, read, withColumn } from './savedTable.ts';
 
 const withCommas = ROWS.map((row) => row.map((cell) => cell.replace('.', ',')));
 const indexed = (at: (i: number) => unknown) => ROWS.map((row, i) => [String(at(i)), ...row]);

@@ -2,15 +2,15 @@
 
 import { Decimal } from 'decimal.js';
 import { describe, expect, it } from 'vitest';
-import { certifyModel } from '../../../src/engines/data/constants.js';
-import { buildModel, type LossName, selectRows } from '../../../src/engines/data/model.js';
-import { ModelMatrix } from '../../../src/engines/data/modelMatrix.js';
-import { batchGradient, evaluateAt, modelObjective } from '../../../src/engines/data/objective.js';
-import { quadraticObjective } from '../../../src/engines/data/quadratic.js';
-import { datasetFromArrays } from '../../../src/engines/data/reading/arrays.js';
-import { huberLink, logistic, square } from '../../../src/model/problems/functions/links.js';
-import { plainKernels } from '../../../src/numerics/kernels.js';
-import { stream } from '../../../src/numerics/random.js';
+import { certifyModel } from '../../../src/engines/data/constants.ts';
+import { buildModel, type LossName, selectRows } from '../../../src/engines/data/model.ts';
+import { ModelMatrix } from '../../../src/engines/data/modelMatrix.ts';
+import { batchGradient, evaluateAt, modelObjective } from '../../../src/engines/data/objective.ts';
+import { quadraticObjective } from '../../../src/engines/data/quadratic.ts';
+import { datasetFromArrays } from '../../../src/engines/data/reading/arrays.ts';
+import { huberLink, logistic, square } from '../../../src/model/problems/functions/links.ts';
+import { plainKernels } from '../../../src/numerics/kernels.ts';
+import { stream } from '../../../src/numerics/random.ts';
 
 const RIDGE = 0.3;
 const LINKS = { logistic, squared: square, huber: huberLink(0.7) };

@@ -1,9 +1,9 @@
 /** Tests how CSV, LIBSVM and arrays become a model, and how invalid data is reported. */
 import { describe, expect, it } from 'vitest';
-import { analyze } from '../../../src/api/analyze.js';
-import { type DataInput, type DataOptions, loadData } from '../../../src/api/data.js';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { entriesOf } from './entries.js';
+import { analyze } from '../../../src/api/analyze.ts';
+import { type DataInput, type DataOptions, loadData } from '../../../src/api/data.ts';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { entriesOf } from './entries.ts';
 
 const EMPTY = { theorems: {}, scenarios: {}, assumptions: {}, works: {} };
 

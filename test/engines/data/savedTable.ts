@@ -1,6 +1,6 @@
 /** A small table, the means to save it in other ways, and to read it. */
-import { type DataOptions, readModel } from '../../../src/api/data.js';
-import { entriesOf } from './entries.js';
+import { type DataOptions, readModel } from '../../../src/api/data.ts';
+import { entriesOf } from './entries.ts';
 
 export function read(content: string | Uint8Array, options: Partial<DataOptions> = {}) {
   const input = typeof content === 'string' ? { name: 'd', text: content } : { name: 'd', bytes: content };

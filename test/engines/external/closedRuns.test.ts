@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { ClosedRuns } from '../../../src/engines/external/closedRuns.js';
-import type { RunSegment } from '../../../src/engines/external/program.js';
-import type { MethodContext } from '../../../src/model/definitions/methodContext.js';
-import { type Stream, streamsByRun } from '../../../src/numerics/random.js';
-import { fieldSpace } from '../../../src/numerics/spaces/field.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import type { Vector } from '../../../src/numerics/spaces/space.js';
+import { ClosedRuns } from '../../../src/engines/external/closedRuns.ts';
+import type { RunSegment } from '../../../src/engines/external/program.ts';
+import type { MethodContext } from '../../../src/model/definitions/methodContext.ts';
+import { type Stream, streamsByRun } from '../../../src/numerics/random.ts';
+import { fieldSpace } from '../../../src/numerics/spaces/field.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import type { Vector } from '../../../src/numerics/spaces/space.ts';
 
 const STEPS = 6;
 const START = [1, -2];

@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { asked, checked, HOLDS, NOISY, TIGHT } from './theorems.js';
+import { asked, checked, HOLDS, NOISY, TIGHT } from './theorems.ts';
 
 const descent = (also = ''): string =>
   `"${process.execPath}" "${fileURLToPath(new URL('plainDescent.mjs', import.meta.url))}" ${also}`;

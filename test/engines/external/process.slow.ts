@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { boundlab, emptyFolder, start, writeText } from '../../cli/boundlab.js';
+import { boundlab, emptyFolder, start, writeText } from '../../cli/boundlab.ts';
 
 const DESCENT = fileURLToPath(new URL('plainDescent.mjs', import.meta.url));
 

@@ -2,7 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { plainProgram } from '../../../src/engines/external/program.js';
+import { plainProgram } from '../../../src/engines/external/program.ts';
 
 const DESCENT = `"${process.execPath}" "${fileURLToPath(new URL('plainDescent.mjs', import.meta.url))}"`;
 

@@ -1,7 +1,7 @@
 /** Tests the optimizers of PyTorch and Optax as the method of a theorem. */
 
 import { describe, expect, it } from 'vitest';
-import { checked, HOLDS, NOISY, TIGHT } from './theorems.js';
+import { checked, HOLDS, NOISY, TIGHT } from './theorems.ts';
 
 describe('a theorem on real code', () => {
   it.each([

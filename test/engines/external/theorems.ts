@@ -1,7 +1,7 @@
 /** Theorems whose method is an external program. */
 
-import type { Verdict } from '../../../src/engines/testing/verdict/verdict.js';
-import { boundlab, type Ended, emptyFolder, jsonLines, writeText } from '../../cli/boundlab.js';
+import type { Verdict } from '../../../src/engines/testing/verdict/verdict.ts';
+import { boundlab, type Ended, emptyFolder, jsonLines, writeText } from '../../cli/boundlab.ts';
 
 /** The exact bound of gradient descent, which is attained. */
 export const TIGHT = `assumes: ['convex', 'smooth(L)', 'minimizer'],

@@ -1,12 +1,12 @@
 /** An optimizer in code has the worst case and the moments of its formula, but never an exact value. */
 import { describe, expect, it } from 'vitest';
-import { type Operation, operationsOf, withShortMemory } from '../../../src/engines/identification/operations.js';
-import { identify } from '../../../src/engines/identification/table.js';
-import { Tracer } from '../../../src/engines/identification/trace.js';
-import { solverAsBlackBox } from '../../../src/engines/solvers/solverAsBlackBox.js';
-import { ask, check, type Solver, theorem, worstCase } from '../../../src/index.js';
-import { stream } from '../../../src/numerics/random.js';
-import { CONVEX, descent, lastOnly, minus, stopping } from '../../support/solvers.js';
+import { type Operation, operationsOf, withShortMemory } from '../../../src/engines/identification/operations.ts';
+import { identify } from '../../../src/engines/identification/table.ts';
+import { Tracer } from '../../../src/engines/identification/trace.ts';
+import { solverAsBlackBox } from '../../../src/engines/solvers/solverAsBlackBox.ts';
+import { ask, check, type Solver, theorem, worstCase } from '../../../src/index.ts';
+import { stream } from '../../../src/numerics/random.ts';
+import { CONVEX, descent, lastOnly, minus, stopping } from '../../support/solvers.ts';
 
 const MOMENTUM = 'm+ = 0.5*m + ∇f(x); x+ = x - m+/L';
 

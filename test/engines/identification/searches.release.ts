@@ -1,7 +1,7 @@
 /** An optimizer in code gets exact moments and free-form problems, which refute false bounds and spare true ones. */
 import { expect, it } from 'vitest';
-import { check, loadTheorem, type Solver, theorem } from '../../../src/index.js';
-import { CONVEX, descent, minus } from '../../support/solvers.js';
+import { check, loadTheorem, type Solver, theorem } from '../../../src/index.ts';
+import { CONVEX, descent, minus } from '../../support/solvers.ts';
 
 const NOISE = ['unbiased', 'bounded-variance(sigma2)'] as const;
 

@@ -1,7 +1,7 @@
 /** The linear method that code matches only proposes problems, and the report says so. */
 import { expect, it } from 'vitest';
-import { check, explainVerdict, type Solver, theorem, worstCase } from '../../../src/index.js';
-import { CONVEX, descent, minus } from '../../support/solvers.js';
+import { check, explainVerdict, type Solver, theorem, worstCase } from '../../../src/index.ts';
+import { CONVEX, descent, minus } from '../../support/solvers.ts';
 
 const stated = (method: Solver) => theorem({ assumes: CONVEX, method, claim: 'gap <= L*D^2/(4*k + 2)' });
 

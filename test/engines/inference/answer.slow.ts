@@ -3,13 +3,13 @@
 import { theorem } from 'boundlab';
 import { gradientDescent, heavyBall } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
-import type { Answer } from '../../../src/engines/inference/answer.js';
-import { answering } from '../../../src/engines/inference/answering.js';
-import { proved } from '../../../src/engines/inference/confirm.js';
-import { type Question, questionOf } from '../../../src/engines/inference/query.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
-import { ratioAtNewPoint } from '../../support/ratioAtNewPoint.js';
+import type { Answer } from '../../../src/engines/inference/answer.ts';
+import { answering } from '../../../src/engines/inference/answering.ts';
+import { proved } from '../../../src/engines/inference/confirm.ts';
+import { type Question, questionOf } from '../../../src/engines/inference/query.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
+import { ratioAtNewPoint } from '../../support/ratioAtNewPoint.ts';
 
 function answerTo(question: Question): Answer {
   const work = answering(question);

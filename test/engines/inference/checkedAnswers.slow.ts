@@ -1,12 +1,12 @@
 /** Each formula that `ask` finds for our examples and benchmarks must pass `check`, exactly as it is printed. */
 
 import { expect, it } from 'vitest';
-import { type AskResult, ask } from '../../../src/api/ask.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { QUESTIONS } from '../../../src/web/app/ask/examples.js';
-import { oneIn } from '../../support/tiers.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
-import { OWN_QUESTIONS, QUESTIONS_TO_PROVE } from './questionSets.js';
+import { type AskResult, ask } from '../../../src/api/ask.ts';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { QUESTIONS } from '../../../src/web/app/ask/examples.ts';
+import { oneIn } from '../../support/tiers.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
+import { OWN_QUESTIONS, QUESTIONS_TO_PROVE } from './questionSets.ts';
 
 const ofPage = Object.values(QUESTIONS)
   .filter(({ claim }) => !claim.includes('O('))

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { joinedSchedule } from '../../../src/engines/inference/concatenatedSchedules.js';
+import { joinedSchedule } from '../../../src/engines/inference/concatenatedSchedules.ts';
 
 describe('joinedSchedule', () => {
   it('guarantees the best values that are known for 1 to 10 steps', () => {

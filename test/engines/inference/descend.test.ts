@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { descend } from '../../../src/engines/inference/descend.js';
+import { descend } from '../../../src/engines/inference/descend.ts';
 
 /** The maximum of two quadratics, whose minimizer is on the kink. */
 const kinked = ([x, y]: readonly number[]) => {

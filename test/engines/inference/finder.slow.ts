@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fitGrowth, fitSum, type GrowingValues } from '../../../src/engines/inference/regression/growth.js';
-import type { Samples } from '../../../src/engines/inference/regression/samples.js';
-import { FormulaFinder } from '../../../src/engines/inference/regression/symbolicRegression.js';
-import { asOneRate, tidied, withoutCanceled } from '../../../src/engines/inference/regression/tidy.js';
-import { valuesAt } from '../../../src/engines/inference/regression/trees.js';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import { formulaText } from '../../../src/language/print/formula.js';
+import { fitGrowth, fitSum, type GrowingValues } from '../../../src/engines/inference/regression/growth.ts';
+import type { Samples } from '../../../src/engines/inference/regression/samples.ts';
+import { FormulaFinder } from '../../../src/engines/inference/regression/symbolicRegression.ts';
+import { asOneRate, tidied, withoutCanceled } from '../../../src/engines/inference/regression/tidy.ts';
+import { valuesAt } from '../../../src/engines/inference/regression/trees.ts';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
 
 /** Values of h and m. Each is used with two horizons. */
 const samplePoints = Array.from({ length: 9 }, (_, i) => [0.1 + ((0.37 * i) % 0.9), 0.05 + ((0.23 * i) % 0.5)]);

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { runOnLine } from '../../../src/engines/inference/oneDimensionalRuns.js';
-import { questionOf } from '../../../src/engines/inference/query.js';
-import { diagonalQuadratic } from '../../../src/model/problems/functions/diagonalQuadratic.js';
-import { stated } from '../../support/stated.js';
+import { runOnLine } from '../../../src/engines/inference/oneDimensionalRuns.ts';
+import { questionOf } from '../../../src/engines/inference/query.ts';
+import { diagonalQuadratic } from '../../../src/model/problems/functions/diagonalQuadratic.ts';
+import { stated } from '../../support/stated.ts';
 
 it('computes the expectation for a noisy proximal method', () => {
   const underTest = stated({

@@ -1,8 +1,8 @@
 /** The questions of the benchmarks of `ask`, whose answers the tests give back to `check`. */
 
-import type { TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.js';
-import type { TheoremJson } from '../../../src/model/reader/json.js';
-import { stream } from '../../../src/numerics/random.js';
+import type { TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.ts';
+import type { TheoremJson } from '../../../src/model/reader/json.ts';
+import { stream } from '../../../src/numerics/random.ts';
 
 const SMOOTH = ['convex', 'smooth(L)', 'minimizer'];
 const STRONG = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];

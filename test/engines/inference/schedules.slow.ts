@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type AnswerOptions, answerQuestions } from '../../../src/engines/inference/answers.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
+import { type AnswerOptions, answerQuestions } from '../../../src/engines/inference/answers.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
 
 const asked = (assumed: string, method = 'x+ = x - ?_k*∇f(x)') =>
   theoremUnderTest(

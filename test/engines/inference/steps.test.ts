@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { parameterQuestion } from '../../../src/engines/inference/bestValues.js';
-import { StepsOfChoice } from '../../../src/engines/inference/steps.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
+import { parameterQuestion } from '../../../src/engines/inference/bestValues.ts';
+import { StepsOfChoice } from '../../../src/engines/inference/steps.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
 
 describe('the worst case as a function of the steps', () => {
   // For a distance, the SDP computes the square.

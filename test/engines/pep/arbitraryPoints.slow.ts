@@ -1,9 +1,9 @@
 /** A counterexample from a worst case includes the comparator that the PEP has chosen. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { replay } from '../../../src/api/replay.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { replay } from '../../../src/api/replay.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 /** The tight divisor is 4. */
 const comparison = (divisor: number, method = 'x_{t+1} = x_t - ∇f(x_t)/L', set = 'ℝ^d') =>

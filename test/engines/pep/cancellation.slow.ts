@@ -1,9 +1,9 @@
 /** Tests that terms which cancel in a claim do not make a correct PEP look infeasible. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { verdictStatus } from '../../../src/api/verdictStatus.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { verdictStatus } from '../../../src/api/verdictStatus.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const checked = (claim: string) =>
   check(theorem({ assumes: ['smooth(L)', 'convex'], method: 'x+ = x - eta*∇f(x)', where: ['0 < eta <= 1/L'], claim }), {

@@ -5,13 +5,13 @@ import {
   proximalGradient,
   proximalPoint,
   steepestDescent,
-} from '../../../src/model/library/methods/gradientSteps.js';
-import { inexactSteepestDescent } from '../../../src/model/library/methods/inexact.js';
-import { heavyBall, optimizedGradient } from '../../../src/model/library/methods/momentum.js';
-import { optimizedGradientForNorm } from '../../../src/model/library/methods/optimizedGradientForNorm.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
-import { stated } from '../../support/stated.js';
+} from '../../../src/model/library/methods/gradientSteps.ts';
+import { inexactSteepestDescent } from '../../../src/model/library/methods/inexact.ts';
+import { heavyBall, optimizedGradient } from '../../../src/model/library/methods/momentum.ts';
+import { optimizedGradientForNorm } from '../../../src/model/library/methods/optimizedGradientForNorm.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
+import { stated } from '../../support/stated.ts';
 
 /** A published worst case. It equals the bound of the theorem, unless `exact` is given. */
 export interface Case {

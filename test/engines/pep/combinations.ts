@@ -4,12 +4,12 @@ import {
   gradientDescent,
   proximalGradient,
   stochasticGradientDescent,
-} from '../../../src/model/library/methods/gradientSteps.js';
-import { inexactGradientDescent } from '../../../src/model/library/methods/inexact.js';
-import { heavyBall, nesterov } from '../../../src/model/library/methods/momentum.js';
-import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import type { Stream } from '../../../src/numerics/random.js';
-import { stated } from '../../support/stated.js';
+} from '../../../src/model/library/methods/gradientSteps.ts';
+import { inexactGradientDescent } from '../../../src/model/library/methods/inexact.ts';
+import { heavyBall, nesterov } from '../../../src/model/library/methods/momentum.ts';
+import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import type { Stream } from '../../../src/numerics/random.ts';
+import { stated } from '../../support/stated.ts';
 
 const pick = <T>(from: readonly T[], random: Stream): T => from[random.index(from.length)];
 

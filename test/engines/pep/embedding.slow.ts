@@ -1,15 +1,15 @@
 /** Tests that simulated runs are feasible points of their PEPs. */
 
 import { describe, expect, it } from 'vitest';
-import { familyOf } from '../../../src/api/catalog/areas.js';
-import { claimsWithPep } from '../../../src/engines/pep/evidence.js';
-import { attempts } from '../../../src/engines/pep/feasibility/attempts.js';
-import { embed } from '../../../src/engines/pep/feasibility/embed.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { stream } from '../../../src/numerics/random.js';
-import { library } from '../../support/library.js';
-import { byTier, oneIn, SEED } from '../../support/tiers.js';
-import { combination } from './combinations.js';
+import { familyOf } from '../../../src/api/catalog/areas.ts';
+import { claimsWithPep } from '../../../src/engines/pep/evidence.ts';
+import { attempts } from '../../../src/engines/pep/feasibility/attempts.ts';
+import { embed } from '../../../src/engines/pep/feasibility/embed.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { stream } from '../../../src/numerics/random.ts';
+import { library } from '../../support/library.ts';
+import { byTier, oneIn, SEED } from '../../support/tiers.ts';
+import { combination } from './combinations.ts';
 
 /** A multiplier for the number of runs, and the seed. */
 const TIMES = byTier({ gate: 1, release: 30 });

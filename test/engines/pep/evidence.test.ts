@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/check/check.js';
-import { verdictOf } from '../../../src/engines/pep/compareWithBound.js';
-import { exactEvidence } from '../../../src/engines/pep/evidence.js';
-import { worstCase } from '../../../src/engines/pep/worstCase.js';
-import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
+import { check } from '../../../src/engines/check/check.ts';
+import { verdictOf } from '../../../src/engines/pep/compareWithBound.ts';
+import { exactEvidence } from '../../../src/engines/pep/evidence.ts';
+import { worstCase } from '../../../src/engines/pep/worstCase.ts';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
 
 /**
  * The exact worst case of gradient descent on smooth strongly convex functions, times a factor. A quadratic gives

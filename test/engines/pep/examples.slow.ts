@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { answer, worstCase } from '../../../src/engines/pep/worstCase.js';
-import { isCertified, statedExample } from './examples/example.js';
-import { FAMILIES } from './examples/index.js';
+import { answer, worstCase } from '../../../src/engines/pep/worstCase.ts';
+import { isCertified, statedExample } from './examples/example.ts';
+import { FAMILIES } from './examples/index.ts';
 
 /** Of closed formulas, and of published optimal values, which have six digits. */
 const ACCURACY = { formula: 1e-6, found: 1e-4 };

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { UnsupportedError } from '../../../src/common/errors.js';
-import { pose } from '../../../src/engines/pep/formulate.js';
-import { backtrackingGradientDescent } from '../../../src/model/library/methods/backtrackingGradientDescent.js';
-import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { method } from '../../../src/model/simulation/define/defineMethod.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import type { LinearForm } from '../../../src/numerics/sdp/sdp.js';
-import { expectClose } from '../../support/expectClose.js';
-import { library } from '../../support/library.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { UnsupportedError } from '../../../src/common/errors.ts';
+import { pose } from '../../../src/engines/pep/formulate.ts';
+import { backtrackingGradientDescent } from '../../../src/model/library/methods/backtrackingGradientDescent.ts';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { method } from '../../../src/model/simulation/define/defineMethod.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import type { LinearForm } from '../../../src/numerics/sdp/sdp.ts';
+import { expectClose } from '../../support/expectClose.ts';
+import { library } from '../../support/library.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const handbook = (id: string) => theoremUnderTest(id, library.theorems[id], library);
 

@@ -1,6 +1,6 @@
 /** A worst case may start closer to the minimizer than its initial condition allows. */
 import { expect, it } from 'vitest';
-import { worstCase } from '../../../src/index.js';
+import { worstCase } from '../../../src/index.ts';
 
 it('finds no contradiction if the worst case of a measured bound starts at the minimizer', () => {
   const set = { a: 1, b: 1, alpha: 4.5, mu: 0.1, L: 1 };

@@ -1,8 +1,8 @@
 /** Tests the worst case of a maximum, which is the largest worst case of its terms. */
 
 import { describe, expect, it } from 'vitest';
-import { worstCase } from '../../../src/api/worstCase.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { worstCase } from '../../../src/api/worstCase.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const descent = (step: number, claim: string) =>
   theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: `x+ = x - ${step}*∇f(x)/L`, claim });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { minimize } from '../../../src/engines/pep/minimize.js';
-import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
-import { stated } from '../../support/stated.js';
+import { minimize } from '../../../src/engines/pep/minimize.ts';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
+import { stated } from '../../support/stated.ts';
 
 const handbook = (id: string) => theoremUnderTest(id, library.theorems[id], library);
 const allSteps = handbook('gd/convex-exact-all-steps');

@@ -1,8 +1,8 @@
 /** A worst case sets f* = 0, so it must decline a claim that changes if a constant is added to f. */
 
 import { expect, it } from 'vitest';
-import { pose } from '../../../src/engines/pep/formulate.js';
-import { stated } from '../../support/stated.js';
+import { pose } from '../../../src/engines/pep/formulate.ts';
+import { stated } from '../../support/stated.ts';
 
 const formulate = (claim: string) => () =>
   pose(stated({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim }), { horizon: 2 });

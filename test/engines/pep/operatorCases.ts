@@ -1,6 +1,6 @@
-import { douglasRachford, forwardStep, resolventIteration } from '../../../src/model/library/methods/operators.js';
-import { stated } from '../../support/stated.js';
-import { type Case, handbook } from './cases.js';
+import { douglasRachford, forwardStep, resolventIteration } from '../../../src/model/library/methods/operators.ts';
+import { stated } from '../../support/stated.ts';
+import { type Case, handbook } from './cases.ts';
 
 interface Splitting {
   readonly theta: number;

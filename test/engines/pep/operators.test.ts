@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { reflectedAbsoluteValues, rotation } from '../../../scenarios/operators/nonexpansive-maps.js';
-import { normalPair, rotationField } from '../../../scenarios/operators/normal-operators.js';
-import { separableLasso } from '../../../scenarios/strongly-convex/separable-lasso.js';
-import { UnsupportedError } from '../../../src/common/errors.js';
-import { worstCase } from '../../../src/engines/pep/worstCase.js';
-import { previousKey } from '../../../src/language/ir/formula.js';
-import { forwardStep } from '../../../src/model/library/methods/operators.js';
-import { at, type ScenarioInstance } from '../../../src/model/problems/scenario.js';
-import { prepare } from '../../../src/model/simulation/run/prepareRuns.js';
-import { composeInstance } from '../../../src/model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import { library } from '../../support/library.js';
-import { stated } from '../../support/stated.js';
-import { OPERATOR_CASES } from './operatorCases.js';
+import { reflectedAbsoluteValues, rotation } from '../../../scenarios/operators/nonexpansive-maps.ts';
+import { normalPair, rotationField } from '../../../scenarios/operators/normal-operators.ts';
+import { separableLasso } from '../../../scenarios/strongly-convex/separable-lasso.ts';
+import { UnsupportedError } from '../../../src/common/errors.ts';
+import { worstCase } from '../../../src/engines/pep/worstCase.ts';
+import { previousKey } from '../../../src/language/ir/formula.ts';
+import { forwardStep } from '../../../src/model/library/methods/operators.ts';
+import { at, type ScenarioInstance } from '../../../src/model/problems/scenario.ts';
+import { prepare } from '../../../src/model/simulation/run/prepareRuns.ts';
+import { composeInstance } from '../../../src/model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import { library } from '../../support/library.ts';
+import { stated } from '../../support/stated.ts';
+import { OPERATOR_CASES } from './operatorCases.ts';
 
 const ACCURACY = 1e-6;
 

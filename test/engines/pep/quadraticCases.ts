@@ -1,8 +1,8 @@
-import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { greedyFirstOrder } from '../../../src/model/library/methods/greedyFirstOrder.js';
-import { chebyshevIteration, heavyBall } from '../../../src/model/library/methods/momentum.js';
-import { stated } from '../../support/stated.js';
-import { type Case, lastTheta } from './cases.js';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { greedyFirstOrder } from '../../../src/model/library/methods/greedyFirstOrder.ts';
+import { chebyshevIteration, heavyBall } from '../../../src/model/library/methods/momentum.ts';
+import { stated } from '../../support/stated.ts';
+import { type Case, lastTheta } from './cases.ts';
 
 const quadratics = ['quadratic', 'strongly-convex(mu)', 'smooth(L)', 'minimizer'];
 const q = { parameters: { q: '(sqrt(kappa) - 1) / (sqrt(kappa) + 1)' } };

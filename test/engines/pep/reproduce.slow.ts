@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { worstCase } from '../../../src/engines/pep/worstCase.js';
+import { worstCase } from '../../../src/engines/pep/worstCase.ts';
 import {
   randomCoordinateDescent,
   stochasticGradientDescent,
-} from '../../../src/model/library/methods/gradientSteps.js';
-import { tripleMomentum } from '../../../src/model/library/methods/momentum.js';
-import { stated } from '../../support/stated.js';
-import { smoothStronglyConvex } from './cases.js';
-import { OPERATOR_CASES } from './operatorCases.js';
-import { QUADRATIC_CASES } from './quadraticCases.js';
-import { SET_CASES } from './setCases.js';
+} from '../../../src/model/library/methods/gradientSteps.ts';
+import { tripleMomentum } from '../../../src/model/library/methods/momentum.ts';
+import { stated } from '../../support/stated.ts';
+import { smoothStronglyConvex } from './cases.ts';
+import { OPERATOR_CASES } from './operatorCases.ts';
+import { QUADRATIC_CASES } from './quadraticCases.ts';
+import { SET_CASES } from './setCases.ts';
 
 /** Relative error that is allowed of every case. */
 const ACCURACY = 1e-6;

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { BoundlabError, UnsupportedError } from '../../../src/common/errors.js';
-import { type FormulatedPep, pose } from '../../../src/engines/pep/formulate.js';
-import type { Symbols } from '../../../src/engines/pep/query/symbols.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
-import { comparedWith } from './secondWay.js';
+import { BoundlabError, UnsupportedError } from '../../../src/common/errors.ts';
+import { type FormulatedPep, pose } from '../../../src/engines/pep/formulate.ts';
+import type { Symbols } from '../../../src/engines/pep/query/symbols.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
+import { comparedWith } from './secondWay.ts';
 
 /** Rounding of forms whose terms have this size, after a run of a few steps. */
 const ROUNDING = 1e-10;

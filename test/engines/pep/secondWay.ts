@@ -1,13 +1,13 @@
-import type { FormulatedPep } from '../../../src/engines/pep/formulate.js';
-import { sidesOf } from '../../../src/engines/pep/query/claimSides.js';
-import { readClaim } from '../../../src/engines/pep/query/readClaim.js';
-import type { Method } from '../../../src/model/definitions/method.js';
-import type { Oracle } from '../../../src/model/problems/oracle.js';
-import { trajectory } from '../../../src/model/simulation/run/trajectory.js';
-import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import type { LinearForm } from '../../../src/numerics/sdp/sdp.js';
-import { floatField, scalarsOf } from '../../../src/numerics/spaces/float64.js';
-import type { CoordinateOperations, Scalar, Space, Vector } from '../../../src/numerics/spaces/space.js';
+import type { FormulatedPep } from '../../../src/engines/pep/formulate.ts';
+import { sidesOf } from '../../../src/engines/pep/query/claimSides.ts';
+import { readClaim } from '../../../src/engines/pep/query/readClaim.ts';
+import type { Method } from '../../../src/model/definitions/method.ts';
+import type { Oracle } from '../../../src/model/problems/oracle.ts';
+import { trajectory } from '../../../src/model/simulation/run/trajectory.ts';
+import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import type { LinearForm } from '../../../src/numerics/sdp/sdp.ts';
+import { floatField, scalarsOf } from '../../../src/numerics/spaces/float64.ts';
+import type { CoordinateOperations, Scalar, Space, Vector } from '../../../src/numerics/spaces/space.ts';
 
 /**
  * An independent formulation of a PEP, with numbers instead of coefficients.

@@ -1,7 +1,7 @@
-import { averageIterateGap, bestGap } from '../../../src/model/library/measures/gaps.js';
-import { frankWolfe, projectedSubgradient } from '../../../src/model/library/methods/gradientSteps.js';
-import { stated } from '../../support/stated.js';
-import type { Case } from './cases.js';
+import { averageIterateGap, bestGap } from '../../../src/model/library/measures/gaps.ts';
+import { frankWolfe, projectedSubgradient } from '../../../src/model/library/methods/gradientSteps.ts';
+import { stated } from '../../support/stated.ts';
+import type { Case } from './cases.ts';
 
 export const SET_CASES: readonly Case[] = [
   {

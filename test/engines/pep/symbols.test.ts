@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { worstCase } from '../../../src/engines/pep/worstCase.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { worstCase } from '../../../src/engines/pep/worstCase.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const worst = (text: TestText, steps = 1, symbols?: Readonly<Record<string, number>>) =>
   worstCase(stated(text), { horizon: steps, symbols }, { construct: true });

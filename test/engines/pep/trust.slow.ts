@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
-import { certify } from '../../../src/engines/pep/certificate/certify.js';
-import { verdictOf } from '../../../src/engines/pep/compareWithBound.js';
-import { exactEvidence } from '../../../src/engines/pep/evidence.js';
-import { exactnessOf } from '../../../src/engines/pep/exactness.js';
-import { answer, worstCase } from '../../../src/engines/pep/worstCase.js';
-import { operation } from '../../../src/language/ir/formula.js';
+import { certify } from '../../../src/engines/pep/certificate/certify.ts';
+import { verdictOf } from '../../../src/engines/pep/compareWithBound.ts';
+import { exactEvidence } from '../../../src/engines/pep/evidence.ts';
+import { exactnessOf } from '../../../src/engines/pep/exactness.ts';
+import { answer, worstCase } from '../../../src/engines/pep/worstCase.ts';
+import { operation } from '../../../src/language/ir/formula.ts';
 import {
   gradientDescent,
   proximalPoint,
   stochasticGradientDescent,
-} from '../../../src/model/library/methods/gradientSteps.js';
-import { inexactGradientDescent } from '../../../src/model/library/methods/inexact.js';
-import { method } from '../../../src/model/simulation/define/defineMethod.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
-import { stated, type TestText } from '../../support/stated.js';
+} from '../../../src/model/library/methods/gradientSteps.ts';
+import { inexactGradientDescent } from '../../../src/model/library/methods/inexact.ts';
+import { method } from '../../../src/model/simulation/define/defineMethod.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const descent = (text: TestText) =>
   stated({

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import type { Condition } from '../../../src/engines/pep/classes/functionClass.js';
-import { pose } from '../../../src/engines/pep/formulate.js';
-import { InexactGradient } from '../../../src/engines/pep/functions/inexactGradient.js';
-import { Affine } from '../../../src/engines/pep/gram/affine.js';
-import { gramSpace } from '../../../src/engines/pep/gram/gramSpace.js';
-import { regret } from '../../../src/model/library/measures/regret.js';
-import { randomCoordinateDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { inexactGradientDescent } from '../../../src/model/library/methods/inexact.js';
-import { onlineGradientDescent } from '../../../src/model/library/methods/online.js';
-import { sagaFromMemory } from '../../../src/model/library/methods/varianceReduction.js';
-import { stream } from '../../../src/numerics/random.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import type { Scalar, Vector } from '../../../src/numerics/spaces/space.js';
-import { stated, type TestText } from '../../support/stated.js';
+import type { Condition } from '../../../src/engines/pep/classes/functionClass.ts';
+import { pose } from '../../../src/engines/pep/formulate.ts';
+import { InexactGradient } from '../../../src/engines/pep/functions/inexactGradient.ts';
+import { Affine } from '../../../src/engines/pep/gram/affine.ts';
+import { gramSpace } from '../../../src/engines/pep/gram/gramSpace.ts';
+import { regret } from '../../../src/model/library/measures/regret.ts';
+import { randomCoordinateDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { inexactGradientDescent } from '../../../src/model/library/methods/inexact.ts';
+import { onlineGradientDescent } from '../../../src/model/library/methods/online.ts';
+import { sagaFromMemory } from '../../../src/model/library/methods/varianceReduction.ts';
+import { stream } from '../../../src/numerics/random.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import type { Scalar, Vector } from '../../../src/numerics/spaces/space.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const formulatePep = (text: TestText) =>
   pose(

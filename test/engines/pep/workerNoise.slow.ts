@@ -1,8 +1,8 @@
 /** Tests that the noise of a worker is uncorrelated with the gradients of the other workers. */
 import { expect, it } from 'vitest';
-import { exactEvidence } from '../../../src/engines/pep/evidence.js';
-import { easgd } from '../../../src/model/library/methods/local.js';
-import { stated } from '../../support/stated.js';
+import { exactEvidence } from '../../../src/engines/pep/evidence.ts';
+import { easgd } from '../../../src/model/library/methods/local.ts';
+import { stated } from '../../support/stated.ts';
 
 const GAMMA2 = '2*eta*L*(1 - 2*sqrt(mu*L)/(mu + L))';
 const ANY_STEP = ['0 <= alpha < 1', '0 < eta <= 2*(1 - alpha)/(mu + L)'];

@@ -1,7 +1,7 @@
 /** False theorems, each with the proof that a careless version of one of the checker's rules would accept. */
 
 import { describe } from 'vitest';
-import { expectVerdicts, type Spec } from './verdicts.js';
+import { expectVerdicts, type Spec } from './verdicts.ts';
 
 const SUM = ['finite-sum(n)', 'convex@each', 'smooth(L)@each', 'lipschitz(G)@each'];
 const NOISE = ['smooth(L)', 'additive-noise(sigma2)'];

@@ -3,7 +3,7 @@
  */
 
 import { expect, it } from 'vitest';
-import { type Spec, verdict } from './verdicts.js';
+import { type Spec, verdict } from './verdicts.ts';
 
 /** @param control - A true theorem with the same proof, which shows that the rule applies at all. */
 export function audit(control: Spec, falseTheorems: Readonly<Record<string, Spec>>): void {

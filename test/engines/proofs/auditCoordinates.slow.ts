@@ -1,8 +1,8 @@
 /** False theorems about the sum over coordinates. Their author did not write the rule. */
 
 import { describe } from 'vitest';
-import { audit } from './audit.js';
-import { edited, type Spec } from './verdicts.js';
+import { audit } from './audit.ts';
+import { edited, type Spec } from './verdicts.ts';
 
 describe('the regret of gradient steps on a box', () => {
   const STEP = 'x+ = proj(x - eta*∇l(x))';

@@ -1,8 +1,8 @@
 /** False theorems about uniform stability and the generalization gap. Their author did not write the rule. */
 
 import { describe } from 'vitest';
-import { audit } from './audit.js';
-import { edited, type Spec } from './verdicts.js';
+import { audit } from './audit.ts';
+import { edited, type Spec } from './verdicts.ts';
 
 const CONVEX = ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'];
 const BOUND = '2*G^2*eta*k/n';

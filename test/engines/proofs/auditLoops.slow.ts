@@ -1,8 +1,8 @@
 /** False theorems about inner loops and discounted sums. Their author did not write the rules. */
 
 import { describe } from 'vitest';
-import { audit } from './audit.js';
-import { edited, type Spec } from './verdicts.js';
+import { audit } from './audit.ts';
+import { edited, type Spec } from './verdicts.ts';
 
 const NOISE = ['smooth(L)', 'unbiased', 'bounded-variance(sigma2)'];
 const SUM_OF_LOSSES = ['finite-sum(n)', 'smooth(L)@each'];

@@ -1,8 +1,8 @@
 /** False theorems about random mixing matrices. Their author did not write the rule. */
 
 import { describe } from 'vitest';
-import { audit } from './audit.js';
-import { edited, type Spec, withMethodObject } from './verdicts.js';
+import { audit } from './audit.ts';
+import { edited, type Spec, withMethodObject } from './verdicts.ts';
 
 const NETWORK = ['finite-sum(n)', 'expected-mixing(p)'];
 const START = 'x_{i,0} = x0 - ∇f_i(x0)';

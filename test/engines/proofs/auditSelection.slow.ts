@@ -1,9 +1,9 @@
 /** False theorems about a selected point. Their author did not write the rule. */
 
 import { describe } from 'vitest';
-import { LEADER_DESCENT, nonconvexProof } from '../../../theorems/shared/proofs.js';
-import { audit } from './audit.js';
-import { edited, type Spec } from './verdicts.js';
+import { LEADER_DESCENT, nonconvexProof } from '../../../theorems/shared/proofs.ts';
+import { audit } from './audit.ts';
+import { edited, type Spec } from './verdicts.ts';
 
 const NOISE = ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'];
 

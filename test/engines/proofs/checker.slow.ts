@@ -1,13 +1,13 @@
 /** Tests which proofs the checker accepts, and its reasons for rejecting the others. */
 
 import { describe, expect, it } from 'vitest';
-import { checkProof, type Hints } from '../../../src/engines/proofs/checker/check.js';
-import { readStatement } from '../../../src/engines/proofs/checker/statement.js';
-import { HINTS } from '../../../src/engines/proofs/hints.js';
-import { checkClaim, proveClaim } from '../../../src/engines/proofs/prove.js';
-import type { ProofCase } from '../../../src/model/definitions/proof.js';
-import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { checkProof, type Hints } from '../../../src/engines/proofs/checker/check.ts';
+import { readStatement } from '../../../src/engines/proofs/checker/statement.ts';
+import { HINTS } from '../../../src/engines/proofs/hints.ts';
+import { checkClaim, proveClaim } from '../../../src/engines/proofs/prove.ts';
+import type { ProofCase } from '../../../src/model/definitions/proof.ts';
+import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 type Spec = TheoremSpec<Rules>;
 

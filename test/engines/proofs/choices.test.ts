@@ -1,7 +1,7 @@
 /** Tests that a proof is only accepted if the conditions of the `any` lines can be met in every run. */
 import { expect, it } from 'vitest';
-import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { checkClaim } from '../../../src/engines/proofs/prove.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 function outcomeOf(choice: string, claim: string) {
   const defined = theorem({

@@ -1,8 +1,8 @@
 /** Claims whose meaning a proof could change: the scope of expectations, rounded numbers, and chains. */
 import { expect, it } from 'vitest';
-import { prove } from '../../../src/api/prove.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { explainProof } from '../../../src/output/format/proof.js';
+import { prove } from '../../../src/api/prove.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { explainProof } from '../../../src/output/format/proof.ts';
 
 const RANDOM_WALK = {
   assumes: ['smooth(L)', 'additive-noise(sigma2)'],

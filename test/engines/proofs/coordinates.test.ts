@@ -1,6 +1,6 @@
 /** Tests the sum over coordinates, on theorems that a careless version of that rule would accept. */
 
-import { edited, expectVerdicts, type Spec } from './verdicts.js';
+import { edited, expectVerdicts, type Spec } from './verdicts.ts';
 
 const NOT_DIAGONAL = 'treat each coordinate by itself';
 const NOT_A_SUM = 'must be a sum over the coordinates';

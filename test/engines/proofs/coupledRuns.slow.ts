@@ -1,12 +1,12 @@
 /** Tests the proofs of bounds on stability and on the generalization gap, which go through two explicit runs. */
 import { expect, it } from 'vitest';
-import { method } from '../../../src/define.js';
-import { proveClaim } from '../../../src/engines/proofs/prove.js';
-import { TextPrinter } from '../../../src/language/print/text.js';
-import { gradientDescent, smoothOut, stochasticGradientDescent } from '../../../src/methods.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { runCoupler } from '../../../src/model/reader/claims/coupledRuns.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { method } from '../../../src/define.ts';
+import { proveClaim } from '../../../src/engines/proofs/prove.ts';
+import { TextPrinter } from '../../../src/language/print/text.ts';
+import { gradientDescent, smoothOut, stochasticGradientDescent } from '../../../src/methods.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { runCoupler } from '../../../src/model/reader/claims/coupledRuns.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const SGD = 'x+ = x - eta*g(x)';
 const GD = 'x+ = x - eta*∇f(x)';

@@ -1,7 +1,7 @@
 /** Tests that a case which a proof excludes, such as mu = L, is either covered or reported. */
 import { expect, it } from 'vitest';
-import { proveClaim } from '../../../src/engines/proofs/prove.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { proveClaim } from '../../../src/engines/proofs/prove.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const PL = ['pl(mu)', 'smooth(L)'];
 const CONTRACTS = '|x_k - x*|^2 <= (1 - eta*mu)^k*D^2';

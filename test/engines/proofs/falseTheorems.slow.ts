@@ -1,8 +1,8 @@
 /** False theorems that the checker must reject. */
 import { expect, it } from 'vitest';
-import { prove } from '../../../src/api/prove.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { unsimulated } from './verdicts.js';
+import { prove } from '../../../src/api/prove.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { unsimulated } from './verdicts.ts';
 
 const CONVEX = ['convex', 'smooth(L)'];
 const NOISY = ['smooth(L)', 'additive-noise(sigma2)'];

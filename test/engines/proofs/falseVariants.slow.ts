@@ -1,9 +1,9 @@
 /** Makes a proved theorem false by one change, in its statement and in its proof alike, and expects a rejection. */
 
 import { expect, it } from 'vitest';
-import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { specOf, theorem } from '../../../src/model/reader/theorem.js';
-import { library } from '../../support/library.js';
+import { checkClaim } from '../../../src/engines/proofs/prove.ts';
+import { specOf, theorem } from '../../../src/model/reader/theorem.ts';
+import { library } from '../../support/library.ts';
 
 interface ClaimSpec {
   readonly claim?: string;

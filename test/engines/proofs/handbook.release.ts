@@ -1,12 +1,12 @@
 /** Prints the handbook's proofs. test/handbook/recording/exact.slow.ts verifies all of them in the gate. */
 
 import { describe, expect, it } from 'vitest';
-import { findClaim } from '../../../src/api/experiments/declaredExperiments.js';
-import { listSurvey } from '../../../src/api/survey/theorems.js';
-import { UNPRINTED } from '../../../src/engines/proofs/print/latex.js';
-import { typesetProof } from '../../../src/web/session/proof.js';
-import { library } from '../../support/library.js';
-import { oneIn } from '../../support/tiers.js';
+import { findClaim } from '../../../src/api/experiments/declaredExperiments.ts';
+import { listSurvey } from '../../../src/api/survey/theorems.ts';
+import { UNPRINTED } from '../../../src/engines/proofs/print/latex.ts';
+import { typesetProof } from '../../../src/web/session/proof.ts';
+import { library } from '../../support/library.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 describe('the proofs of the handbook', () => {
   it('are accepted and typeset, and every step of a proof of the survey is printed', () => {

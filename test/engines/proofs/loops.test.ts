@@ -1,7 +1,7 @@
 /** Tests loop invariants and discounted sums, on theorems that a careless version of these rules would accept. */
 
 import { describe } from 'vitest';
-import { edited, expectVerdicts, type Spec } from './verdicts.js';
+import { edited, expectVerdicts, type Spec } from './verdicts.ts';
 
 const NO_SQUARES = 'not seen to be a sum of squares';
 const NEGATIVE_NUMBER = 'a number remains that is not seen to be nonnegative';

@@ -1,21 +1,21 @@
 /** Pairs of a false variant of a handbook theorem and a proof that is a small change to the proof of the true one. */
 
-import { FormulaError } from '../../../src/common/errors.js';
-import { testAblation } from '../../../src/engines/testing/audit/mutationTesting.js';
-import { formulaText } from '../../../src/language/print/formula.js';
-import { applyChange } from '../../../src/model/definitions/applyChange.js';
-import type { Claim } from '../../../src/model/definitions/claim.js';
-import { splitList } from '../../../src/model/definitions/parameterRules.js';
-import type { Proof } from '../../../src/model/definitions/proof.js';
-import type { Ablation, Theorem } from '../../../src/model/definitions/theorem.js';
-import { runCoupler } from '../../../src/model/reader/claims/coupledRuns.js';
-import type { ClaimSpec, Rules } from '../../../src/model/reader/fields/theoremSpec.js';
-import { specOf, theorem } from '../../../src/model/reader/theorem.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import { library } from '../../support/library.js';
+import { FormulaError } from '../../../src/common/errors.ts';
+import { testAblation } from '../../../src/engines/testing/audit/mutationTesting.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import { applyChange } from '../../../src/model/definitions/applyChange.ts';
+import type { Claim } from '../../../src/model/definitions/claim.ts';
+import { splitList } from '../../../src/model/definitions/parameterRules.ts';
+import type { Proof } from '../../../src/model/definitions/proof.ts';
+import type { Ablation, Theorem } from '../../../src/model/definitions/theorem.ts';
+import { runCoupler } from '../../../src/model/reader/claims/coupledRuns.ts';
+import type { ClaimSpec, Rules } from '../../../src/model/reader/fields/theoremSpec.ts';
+import { specOf, theorem } from '../../../src/model/reader/theorem.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import { library } from '../../support/library.ts';
 
 export interface FalseVariant {
   readonly id: string;

@@ -1,12 +1,12 @@
 /** Tests the trusted inequalities between numbers on numbers, and attacks the rule that compares two bounds. */
 
 import { describe, expect, it } from 'vitest';
-import { NUMBER_INEQUALITIES } from '../../../src/engines/proofs/checker/numberInequalities.js';
-import { parseIn } from '../../../src/engines/proofs/checker/obligation.js';
-import { readStatement } from '../../../src/engines/proofs/checker/statement.js';
-import type { Expr } from '../../../src/language/ir/nodes.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { edited, expectVerdicts, type Spec } from './verdicts.js';
+import { NUMBER_INEQUALITIES } from '../../../src/engines/proofs/checker/numberInequalities.ts';
+import { parseIn } from '../../../src/engines/proofs/checker/obligation.ts';
+import { readStatement } from '../../../src/engines/proofs/checker/statement.ts';
+import type { Expr } from '../../../src/language/ir/nodes.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { edited, expectVerdicts, type Spec } from './verdicts.ts';
 
 const OPERATIONS: Record<string, (a: number, b: number) => number> = {
   add: (a, b) => a + b,

@@ -1,7 +1,7 @@
 /** False theorems that a careless rule for several samples in one iteration would accept. */
 
 import { describe } from 'vitest';
-import { expectVerdicts, type Spec, unsimulated } from './verdicts.js';
+import { expectVerdicts, type Spec, unsimulated } from './verdicts.ts';
 
 const EXACT = ['smooth(L)', 'additive-noise(sigma2)'];
 const NO_SQUARES = 'the remainder is not seen to be a sum of squares';

@@ -1,16 +1,16 @@
 /** Tests the proofs that `check` finds for the theorems of deep learning, as papers state them. */
 
 import { describe, expect, it } from 'vitest';
-import { DEVELOPMENT_SET } from '../../../bench/proofs/developmentSet.js';
-import { INDEPENDENT_SET } from '../../../bench/proofs/independentSet.js';
-import { NESTEROV_INVARIANT, type Statement, statementOf, variantOf } from '../../../bench/proofs/ordinaryTheorem.js';
-import { proofStage } from '../../../src/engines/check/proofStage.js';
-import { printProof, proofLatex, UNPRINTED } from '../../../src/engines/proofs/print/latex.js';
-import { proveClaim } from '../../../src/engines/proofs/prove.js';
-import { specFromJson } from '../../../src/model/reader/json.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { byTier } from '../../support/tiers.js';
-import { residualSizes } from './printedSteps.js';
+import { DEVELOPMENT_SET } from '../../../bench/proofs/developmentSet.ts';
+import { INDEPENDENT_SET } from '../../../bench/proofs/independentSet.ts';
+import { NESTEROV_INVARIANT, type Statement, statementOf, variantOf } from '../../../bench/proofs/ordinaryTheorem.ts';
+import { proofStage } from '../../../src/engines/check/proofStage.ts';
+import { printProof, proofLatex, UNPRINTED } from '../../../src/engines/proofs/print/latex.ts';
+import { proveClaim } from '../../../src/engines/proofs/prove.ts';
+import { specFromJson } from '../../../src/model/reader/json.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { byTier } from '../../support/tiers.ts';
+import { residualSizes } from './printedSteps.ts';
 
 const ALL = { ...DEVELOPMENT_SET, ...INDEPENDENT_SET };
 

@@ -3,11 +3,11 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { printProof, proofLatex } from '../../../src/engines/proofs/print/latex.js';
-import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { library } from '../../support/library.js';
-import { residualSizes } from './printedSteps.js';
+import { printProof, proofLatex } from '../../../src/engines/proofs/print/latex.ts';
+import { checkClaim } from '../../../src/engines/proofs/prove.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { library } from '../../support/library.ts';
+import { residualSizes } from './printedSteps.ts';
 
 function printed(id: string, index = 0) {
   const stated = library.theorems[id];

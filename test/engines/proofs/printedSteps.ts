@@ -1,12 +1,12 @@
 /** Reads a printed proof back from its LaTeX, and recomputes its steps. */
 
-import { casesOf, goalsOf } from '../../../src/engines/proofs/checker/check.js';
-import { COMPONENT, Obligation } from '../../../src/engines/proofs/checker/obligation.js';
-import { readStatement } from '../../../src/engines/proofs/checker/statement.js';
-import { HINTS } from '../../../src/engines/proofs/hints.js';
-import type { Line } from '../../../src/engines/proofs/print/formulas.js';
-import type { Proof } from '../../../src/model/definitions/proof.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
+import { casesOf, goalsOf } from '../../../src/engines/proofs/checker/check.ts';
+import { COMPONENT, Obligation } from '../../../src/engines/proofs/checker/obligation.ts';
+import { readStatement } from '../../../src/engines/proofs/checker/statement.ts';
+import { HINTS } from '../../../src/engines/proofs/hints.ts';
+import type { Line } from '../../../src/engines/proofs/print/formulas.ts';
+import type { Proof } from '../../../src/model/definitions/proof.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
 
 /** Writes out the named sequences, such as V_k and z_k, which the lines before the first step define. */
 function withoutSequences(lines: readonly Line[]): Line[] {

@@ -1,7 +1,7 @@
 /** Tests the rule for a random mixing matrix, on theorems that a careless version of it would accept. */
 
 import { describe } from 'vitest';
-import { edited, expectVerdicts, type Spec, withMethodObject } from './verdicts.js';
+import { edited, expectVerdicts, type Spec, withMethodObject } from './verdicts.ts';
 
 const NETWORK = ['finite-sum(n)', 'expected-mixing(p)'];
 const START = 'x_{i,0} = x0 - ∇f_i(x0)';

@@ -2,11 +2,11 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Fraction, fraction, polynomial } from '../../../src/engines/proofs/checker/field.js';
-import { EmptyRegion, Region } from '../../../src/engines/proofs/checker/region.js';
-import { CoordinateChooser } from '../../../src/engines/proofs/coordinateChooser.js';
-import * as P from '../../../src/numerics/exact/polynomial.js';
-import { polynomials } from './regionFixtures.js';
+import { type Fraction, fraction, polynomial } from '../../../src/engines/proofs/checker/field.ts';
+import { EmptyRegion, Region } from '../../../src/engines/proofs/checker/region.ts';
+import { CoordinateChooser } from '../../../src/engines/proofs/coordinateChooser.ts';
+import * as P from '../../../src/numerics/exact/polynomial.ts';
+import { polynomials } from './regionFixtures.ts';
 
 const valueAt = (p: P.Polynomial, [a, b]: readonly number[]): number =>
   [...p].reduce((sum, [powers, c]) => sum + Number(c) * a ** P.exponentOf(powers, 0) * b ** P.exponentOf(powers, 1), 0);

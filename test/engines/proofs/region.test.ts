@@ -2,11 +2,11 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { coordinate, type Fraction, fraction, polynomial } from '../../../src/engines/proofs/checker/field.js';
-import { type Change, Region } from '../../../src/engines/proofs/checker/region.js';
-import { findQuotient, findSquareRoot, greatestCommonDivisor } from '../../../src/numerics/exact/factoring.js';
-import * as P from '../../../src/numerics/exact/polynomial.js';
-import { polynomials } from './regionFixtures.js';
+import { coordinate, type Fraction, fraction, polynomial } from '../../../src/engines/proofs/checker/field.ts';
+import { type Change, Region } from '../../../src/engines/proofs/checker/region.ts';
+import { findQuotient, findSquareRoot, greatestCommonDivisor } from '../../../src/numerics/exact/factoring.ts';
+import * as P from '../../../src/numerics/exact/polynomial.ts';
+import { polynomials } from './regionFixtures.ts';
 
 describe('polynomials', () => {
   it('recover the factors of a product', async () => {

@@ -1,7 +1,7 @@
 /** Definitions that region.test.ts and region.slow.ts share. */
 
 import * as fc from 'fast-check';
-import * as P from '../../../src/numerics/exact/polynomial.js';
+import * as P from '../../../src/numerics/exact/polynomial.ts';
 
 export const polynomials = (degree: number) =>
   fc

@@ -1,12 +1,12 @@
 /** Tests each reason for which the checker rejects a theorem or a proof, and rules that few stored proofs use. */
 
 import { describe, expect, it } from 'vitest';
-import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { coupledRuns } from '../../../src/model/library/computations/coupled.js';
-import { backtrackingGradientDescent } from '../../../src/model/library/methods/backtrackingGradientDescent.js';
-import { gradientDescent, stochasticGradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { withMethodObject } from './verdicts.js';
+import { checkClaim } from '../../../src/engines/proofs/prove.ts';
+import { coupledRuns } from '../../../src/model/library/computations/coupled.ts';
+import { backtrackingGradientDescent } from '../../../src/model/library/methods/backtrackingGradientDescent.ts';
+import { gradientDescent, stochasticGradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { withMethodObject } from './verdicts.ts';
 
 /** Gradient descent on a smooth convex function, with a claim that needs no inequality. */
 const BASE = {

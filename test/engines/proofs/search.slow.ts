@@ -2,14 +2,14 @@
 // @module-tag release
 
 import { describe, expect, it } from 'vitest';
-import { FALSE_VARIANTS, TRUE_THEOREMS } from '../../../bench/proofs/proofCases.js';
-import { proveClaim } from '../../../src/engines/proofs/prove.js';
-import { searchBestRate } from '../../../src/engines/proofs/search/rate.js';
-import type { SearchOptions } from '../../../src/engines/proofs/search/search.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { library } from '../../support/library.js';
-import { byTier } from '../../support/tiers.js';
+import { FALSE_VARIANTS, TRUE_THEOREMS } from '../../../bench/proofs/proofCases.ts';
+import { proveClaim } from '../../../src/engines/proofs/prove.ts';
+import { searchBestRate } from '../../../src/engines/proofs/search/rate.ts';
+import type { SearchOptions } from '../../../src/engines/proofs/search/search.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { library } from '../../support/library.ts';
+import { byTier } from '../../support/tiers.ts';
 
 function search(spec: (typeof TRUE_THEOREMS)[string], options: Partial<SearchOptions> = {}) {
   const defined = theorem(spec);

@@ -1,8 +1,8 @@
 /** Tests the rule for a point that the run selects, on theorems that a careless version of it would accept. */
 
 import { describe } from 'vitest';
-import { LEADER_DESCENT, nonconvexProof } from '../../../theorems/shared/proofs.js';
-import { edited, expectVerdicts, type Spec, withMethodObject } from './verdicts.js';
+import { LEADER_DESCENT, nonconvexProof } from '../../../theorems/shared/proofs.ts';
+import { edited, expectVerdicts, type Spec, withMethodObject } from './verdicts.ts';
 
 const NOISE = ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'];
 const NO_SQUARES = 'not seen to be a sum of squares';

@@ -1,10 +1,10 @@
 /** Tests that no stored or mutated proof is accepted for a false variant of its theorem. */
 
 import { describe, expect, it } from 'vitest';
-import { listPositions } from '../../../src/api/survey/rows.js';
-import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { byTier, oneIn, SEED } from '../../support/tiers.js';
-import { ablatedVariants, type FalseVariant, falseVariants, mutated } from './mutations.js';
+import { listPositions } from '../../../src/api/survey/rows.ts';
+import { checkClaim } from '../../../src/engines/proofs/prove.ts';
+import { byTier, oneIn, SEED } from '../../support/tiers.ts';
+import { ablatedVariants, type FalseVariant, falseVariants, mutated } from './mutations.ts';
 
 const variants = falseVariants();
 const BATCH_SIZE = 100;

@@ -2,11 +2,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { verify } from '../../../src/api/verify.js';
-import { CoordinateChooser } from '../../../src/engines/proofs/coordinateChooser.js';
-import { checkClaim, proveClaim } from '../../../src/engines/proofs/prove.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { expectVerdicts, type Spec } from './verdicts.js';
+import { verify } from '../../../src/api/verify.ts';
+import { CoordinateChooser } from '../../../src/engines/proofs/coordinateChooser.ts';
+import { checkClaim, proveClaim } from '../../../src/engines/proofs/prove.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { expectVerdicts, type Spec } from './verdicts.ts';
 
 const FOLDER = 'test/engines/proofs/stored';
 

@@ -1,9 +1,9 @@
 /** Tries proofs on variants of theorems. */
 
 import { expect, it } from 'vitest';
-import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { method } from '../../../src/model/simulation/define/defineMethod.js';
+import { checkClaim } from '../../../src/engines/proofs/prove.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { method } from '../../../src/model/simulation/define/defineMethod.ts';
 
 export type Spec = Record<string, unknown>;
 

@@ -1,11 +1,11 @@
 /** The theorem and the notation that the worked examples of the checker and of the proof search share. */
-import { casesOf } from '../../../src/engines/proofs/checker/check.js';
-import type { Stage } from '../../../src/engines/proofs/checker/obligation.js';
-import type { Atom } from '../../../src/engines/proofs/checker/space.js';
-import { type ProofStatement, readStatement } from '../../../src/engines/proofs/checker/statement.js';
-import { namedObligation } from '../../../src/engines/proofs/namedObligation.js';
-import { evaluateTemplate } from '../../../src/engines/proofs/search/forms.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { casesOf } from '../../../src/engines/proofs/checker/check.ts';
+import type { Stage } from '../../../src/engines/proofs/checker/obligation.ts';
+import type { Atom } from '../../../src/engines/proofs/checker/space.ts';
+import { type ProofStatement, readStatement } from '../../../src/engines/proofs/checker/statement.ts';
+import { namedObligation } from '../../../src/engines/proofs/namedObligation.ts';
+import { evaluateTemplate } from '../../../src/engines/proofs/search/forms.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 /** Reads the claim that a method on a smooth convex function stays within the initial distance of x*. */
 export function distanceClaim(text: Pick<TestText, 'method' | 'parameters'>): ProofStatement {

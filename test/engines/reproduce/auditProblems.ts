@@ -1,7 +1,7 @@
 /** Validates the constants of the problems of an experiment, which the survey trusts. */
-import type { Experiment } from '../../../src/engines/reproduce/experiment/experiment.js';
-import { exactTestCase } from '../../../src/model/simulation/cases/userTestCase.js';
-import type { TestCase } from '../../../src/model/simulation/setup/testCase.js';
+import type { Experiment } from '../../../src/engines/reproduce/experiment/experiment.ts';
+import { exactTestCase } from '../../../src/model/simulation/cases/userTestCase.ts';
+import type { TestCase } from '../../../src/model/simulation/setup/testCase.ts';
 
 /** Returns one validated test case for each problem. */
 export function auditProblems({ underTest, spec, values, casesAt }: Experiment): TestCase[] {

@@ -1,10 +1,10 @@
 /** Tests the descriptions of the symbols in a displayed claim. */
 
 import { expect, it } from 'vitest';
-import { resolveTheorem, type TheoremInput } from '../../../src/api/handbook.js';
-import { defineSymbols } from '../../../src/engines/reproduce/bound/claimSymbols.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
+import { resolveTheorem, type TheoremInput } from '../../../src/api/handbook.ts';
+import { defineSymbols } from '../../../src/engines/reproduce/bound/claimSymbols.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
 
 function listSymbols(input: TheoremInput): string[] {
   const loaded = resolveTheorem(input, {}, []);

@@ -1,8 +1,8 @@
 /** Tests which bounds count as linear rates. */
 
 import { expect, it } from 'vitest';
-import { hasLinearRate } from '../../../src/engines/reproduce/bound/boundDecay.js';
-import { stated } from '../../support/stated.js';
+import { hasLinearRate } from '../../../src/engines/reproduce/bound/boundDecay.ts';
+import { stated } from '../../support/stated.ts';
 
 it.each([
   ['(1 - h)^k', true],

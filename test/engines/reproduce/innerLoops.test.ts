@@ -1,7 +1,7 @@
 /** Tests runs whose inner loops grow with the iteration, or are very long. */
 import { expect, it } from 'vitest';
-import { abortingAfter, WORK_PER_SECOND } from '../../../src/common/work.js';
-import { type Control, Problem, type RunLength, run } from '../../../src/index.js';
+import { abortingAfter, WORK_PER_SECOND } from '../../../src/common/work.ts';
+import { type Control, Problem, type RunLength, run } from '../../../src/index.ts';
 
 const on = Problem.fromScenario('convex/huber', { noise: { variance: 0.1 } });
 const epochs = (loop: string): string => `y = x; ${loop}: y = y - g(y)/(2*L); x+ = y`;

@@ -4,13 +4,13 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hasFloor, readBoundSlope } from '../../../src/engines/reproduce/bound/boundDecay.js';
-import { type Experiment, logSpaced, NO_BOUND } from '../../../src/engines/reproduce/experiment/experiment.js';
-import type { Point } from '../../../src/engines/reproduce/experiment/statistics.js';
-import { fitLinearPhase, hasSettled, isStraight, risesAgain } from '../../../src/engines/reproduce/rate/linearPhase.js';
-import { fitSlope, whyNoRate } from '../../../src/engines/reproduce/rate/slopes.js';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import { stream } from '../../../src/numerics/random.js';
+import { hasFloor, readBoundSlope } from '../../../src/engines/reproduce/bound/boundDecay.ts';
+import { type Experiment, logSpaced, NO_BOUND } from '../../../src/engines/reproduce/experiment/experiment.ts';
+import type { Point } from '../../../src/engines/reproduce/experiment/statistics.ts';
+import { fitLinearPhase, hasSettled, isStraight, risesAgain } from '../../../src/engines/reproduce/rate/linearPhase.ts';
+import { fitSlope, whyNoRate } from '../../../src/engines/reproduce/rate/slopes.ts';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import { stream } from '../../../src/numerics/random.ts';
 
 const ITERATIONS = logSpaced(1, 2 ** 22, 22 * 16);
 

@@ -1,8 +1,8 @@
 /** Tests experiments with the field `observe`. */
 import { describe, expect, it } from 'vitest';
-import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.js';
-import { theorem } from '../../../src/index.js';
-import type { ExperimentSpec } from '../../../src/model/reader/fields/experimentSpec.js';
+import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.ts';
+import { theorem } from '../../../src/index.ts';
+import type { ExperimentSpec } from '../../../src/model/reader/fields/experimentSpec.ts';
 
 const observed = (experiment: Partial<ExperimentSpec>) =>
   theorem({

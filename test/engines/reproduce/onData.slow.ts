@@ -1,17 +1,17 @@
 /** Tests the models on real data: their gradients, their constants, and what is concluded from them. */
 import { describe, expect, it } from 'vitest';
-import { loadFashionMnist } from '../../../src/api/node/fashionMnist.js';
-import { on } from '../../../src/define.js';
-import { logisticRegression, tanhNetwork } from '../../../src/engines/reproduce/problem/classifiers.js';
-import { dataProblem } from '../../../src/engines/reproduce/problem/dataProblem.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { testAssumption } from '../../../src/model/simulation/cases/validateScenario.js';
-import { plainKernels } from '../../../src/numerics/kernels.js';
-import { stream } from '../../../src/numerics/random.js';
-import { explainReproduction } from '../../../src/output/format/reproduction.js';
-import { coordinateSigns, spectralDented } from '../../../src/scenarios.js';
-import { library } from '../../support/library.js';
-import { measureRate } from './measureRate.js';
+import { loadFashionMnist } from '../../../src/api/node/fashionMnist.ts';
+import { on } from '../../../src/define.ts';
+import { logisticRegression, tanhNetwork } from '../../../src/engines/reproduce/problem/classifiers.ts';
+import { dataProblem } from '../../../src/engines/reproduce/problem/dataProblem.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { testAssumption } from '../../../src/model/simulation/cases/validateScenario.ts';
+import { plainKernels } from '../../../src/numerics/kernels.ts';
+import { stream } from '../../../src/numerics/random.ts';
+import { explainReproduction } from '../../../src/output/format/reproduction.ts';
+import { coordinateSigns, spectralDented } from '../../../src/scenarios.ts';
+import { library } from '../../support/library.ts';
+import { measureRate } from './measureRate.ts';
 
 const data = loadFashionMnist();
 const few = { ...data, rows: data.rows.slice(0, 100) };

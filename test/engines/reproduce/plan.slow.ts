@@ -1,17 +1,17 @@
 /** Tests `reproduce` on statements without an experiment: true, loose and false bounds, and broken methods. */
 import { expect, it } from 'vitest';
-import { method } from '../../../src/define.js';
-import { judgeRate } from '../../../src/engines/reproduce/judge.js';
-import { planExperiment, rateClaims } from '../../../src/engines/reproduce/plan/plan.js';
-import { runControls } from '../../../src/engines/reproduce/rate/controls.js';
-import { fitSweep } from '../../../src/engines/reproduce/rate/slopes.js';
-import { runSweep } from '../../../src/engines/reproduce/record/sweep.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { explainReproduction } from '../../../src/output/format/reproduction.js';
-import { library } from '../../support/library.js';
-import { byTier } from '../../support/tiers.js';
-import { measureRate } from './measureRate.js';
+import { method } from '../../../src/define.ts';
+import { judgeRate } from '../../../src/engines/reproduce/judge.ts';
+import { planExperiment, rateClaims } from '../../../src/engines/reproduce/plan/plan.ts';
+import { runControls } from '../../../src/engines/reproduce/rate/controls.ts';
+import { fitSweep } from '../../../src/engines/reproduce/rate/slopes.ts';
+import { runSweep } from '../../../src/engines/reproduce/record/sweep.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { explainReproduction } from '../../../src/output/format/reproduction.ts';
+import { library } from '../../support/library.ts';
+import { byTier } from '../../support/tiers.ts';
+import { measureRate } from './measureRate.ts';
 
 const NOISE = 'unbiased bounded-variance(sigma2)';
 const STRONG = 'smooth(L) strongly-convex(mu) minimizer';

@@ -1,10 +1,10 @@
 /** Tests the one runner of rates, starting with the example in its header. */
 import { expect, it } from 'vitest';
-import { type Run, recordCurve, repeatRuns } from '../../../src/engines/reproduce/record/recordCurve.js';
-import { prepare } from '../../../src/model/simulation/run/prepareRuns.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import { stated } from '../../support/stated.js';
+import { type Run, recordCurve, repeatRuns } from '../../../src/engines/reproduce/record/recordCurve.ts';
+import { prepare } from '../../../src/model/simulation/run/prepareRuns.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import { stated } from '../../support/stated.ts';
 
 /** Prepares gradient descent on the Huber function with L = 1, kink 1 and x_0 = 4, plus a constant. */
 function descent(step: string, claim: string, offset = 0): Run {

@@ -1,12 +1,12 @@
 /** Shows that each rule of `reproduce` can fail, and that invalid experiments are rejected. */
 import { describe, expect, it } from 'vitest';
-import { DefinitionError } from '../../../src/common/errors.js';
-import { computation, on } from '../../../src/define.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import type { ExperimentSpec } from '../../../src/model/reader/fields/experimentSpec.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { coordinateSigns, spectralDented, spectralQuadratic } from '../../../src/scenarios.js';
-import { measureRate } from './measureRate.js';
+import { DefinitionError } from '../../../src/common/errors.ts';
+import { computation, on } from '../../../src/define.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import type { ExperimentSpec } from '../../../src/model/reader/fields/experimentSpec.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { coordinateSigns, spectralDented, spectralQuadratic } from '../../../src/scenarios.ts';
+import { measureRate } from './measureRate.ts';
 
 const quadratic = (spread: number) => spectralQuadratic({ d: 200, spread, start: 1 });
 

@@ -1,8 +1,8 @@
 /** The tests of the cells must reject the weak experiments that they are meant to keep out. */
 import { describe, expect, it } from 'vitest';
-import { auditedExperiment } from '../../../src/api/experiments/declaredExperiments.js';
-import { runExperiment } from '../../../src/api/experiments/reproduceTheorem.js';
-import { type CaseInput, type ExperimentSpec, on } from '../../../src/index.js';
+import { auditedExperiment } from '../../../src/api/experiments/declaredExperiments.ts';
+import { runExperiment } from '../../../src/api/experiments/reproduceTheorem.ts';
+import { type CaseInput, type ExperimentSpec, on } from '../../../src/index.ts';
 import {
   coordinateSigns,
   halfParabolas,
@@ -10,8 +10,8 @@ import {
   logSpacedSlopes,
   spectralDented,
   spectralQuadratic,
-} from '../../../src/scenarios.js';
-import { classDefects } from './runClass.js';
+} from '../../../src/scenarios.ts';
+import { classDefects } from './runClass.ts';
 
 const experimentOn = (theorem: string, testCase: CaseInput, last: number, fields?: Partial<ExperimentSpec>) =>
   auditedExperiment({ theorem, on: testCase, sweep: { k: [1, last] }, xLabel: '', yLabel: '', ...fields });

@@ -6,19 +6,19 @@
  * share of the error, or else an idle one could be added to any bowl.
  */
 
-import type { Experiment } from '../../../src/engines/reproduce/experiment/experiment.js';
-import type { Method } from '../../../src/model/definitions/method.js';
-import type { Step } from '../../../src/model/definitions/methodContext.js';
-import { losses } from '../../../src/model/problems/oracles/losses.js';
-import { proximal } from '../../../src/model/problems/oracles/proximal.js';
-import { type Problem, partOfProblem } from '../../../src/model/problems/problem.js';
-import { prepare } from '../../../src/model/simulation/run/prepareRuns.js';
-import { buildSetup, factsOf } from '../../../src/model/simulation/setup/buildSetup.js';
-import type { TestCase } from '../../../src/model/simulation/setup/testCase.js';
-import { plainKernels } from '../../../src/numerics/kernels.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import { floatField, floatsOf } from '../../../src/numerics/spaces/float64.js';
-import { auditProblems } from './auditProblems.js';
+import type { Experiment } from '../../../src/engines/reproduce/experiment/experiment.ts';
+import type { Method } from '../../../src/model/definitions/method.ts';
+import type { Step } from '../../../src/model/definitions/methodContext.ts';
+import { losses } from '../../../src/model/problems/oracles/losses.ts';
+import { proximal } from '../../../src/model/problems/oracles/proximal.ts';
+import { type Problem, partOfProblem } from '../../../src/model/problems/problem.ts';
+import { prepare } from '../../../src/model/simulation/run/prepareRuns.ts';
+import { buildSetup, factsOf } from '../../../src/model/simulation/setup/buildSetup.ts';
+import type { TestCase } from '../../../src/model/simulation/setup/testCase.ts';
+import { plainKernels } from '../../../src/numerics/kernels.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import { floatField, floatsOf } from '../../../src/numerics/spaces/float64.ts';
+import { auditProblems } from './auditProblems.ts';
 
 type Point = Float64Array;
 

@@ -1,11 +1,11 @@
 /** Tests that a bound separates a method only from a real ablation, and that a bound that is too small fails. */
 import { describe, expect, it } from 'vitest';
-import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.js';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import type { ExperimentSpec } from '../../../src/model/reader/fields/experimentSpec.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { coordinateSigns, spectralQuadratic } from '../../../src/scenarios.js';
-import { measureRate } from './measureRate.js';
+import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.ts';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import type { ExperimentSpec } from '../../../src/model/reader/fields/experimentSpec.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { coordinateSigns, spectralQuadratic } from '../../../src/scenarios.ts';
+import { measureRate } from './measureRate.ts';
 
 describe('an experiment with an ablation', () => {
   const wide = spectralQuadratic({ d: 50, spread: 1e8, start: 1 });

@@ -1,12 +1,12 @@
 /** Repeats a stored run on Fashion-MNIST. The seed chooses which. */
 
 import { it } from 'vitest';
-import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.js';
-import type { ModelName } from '../../../src/engines/reproduce/problem/dataProblem.js';
-import { isMovedToData, storedRates } from '../../../src/web/data/storedRates.js';
-import { library } from '../../support/library.js';
-import { expectStored } from '../../support/storedRates.js';
-import { sample } from '../../support/tiers.js';
+import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.ts';
+import type { ModelName } from '../../../src/engines/reproduce/problem/dataProblem.ts';
+import { isMovedToData, storedRates } from '../../../src/web/data/storedRates.ts';
+import { library } from '../../support/library.ts';
+import { expectStored } from '../../support/storedRates.ts';
+import { sample } from '../../support/tiers.ts';
 
 const all = storedRates.flatMap((rate) => (isMovedToData(rate, library) ? { id: rate.id, ...rate.data } : []));
 

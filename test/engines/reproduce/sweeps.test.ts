@@ -1,9 +1,9 @@
 /** Runs whole experiments on f(x) = x^2/2 from x_0 = 1, where the iterates have closed forms. */
 import { describe, expect, it } from 'vitest';
-import { on, Problem, run, theorem } from '../../../src/index.js';
-import type { ExperimentSpec } from '../../../src/model/reader/fields/experimentSpec.js';
-import { quadratic } from '../../../src/scenarios.js';
-import { measureRate } from './measureRate.js';
+import { on, Problem, run, theorem } from '../../../src/index.ts';
+import type { ExperimentSpec } from '../../../src/model/reader/fields/experimentSpec.ts';
+import { quadratic } from '../../../src/scenarios.ts';
+import { measureRate } from './measureRate.ts';
 
 const PARABOLA = quadratic({ spectrum: [1], start: [1] });
 /** x_k = 1/(k + 1) */

@@ -1,12 +1,12 @@
 /** Tests that a theorem is tested only on problems that it is about, and that `check` says so if there are none. */
 import { describe, expect, it } from 'vitest';
-import { sample } from '../../../src/model/problems/generators.js';
-import type { Problem } from '../../../src/model/problems/problem.js';
-import { candidates } from '../../../src/model/simulation/setup/registry.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { sample } from '../../../src/model/problems/generators.ts';
+import type { Problem } from '../../../src/model/problems/problem.ts';
+import { candidates } from '../../../src/model/simulation/setup/registry.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const descent: TestText = {
   assumes: ['convex', 'smooth(L)', 'minimizer'],

@@ -1,11 +1,11 @@
 /** Claims with an unspecified constant, whose true orders are known. */
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { replay, replayOptions, savedFields } from '../../../src/api/replay.js';
-import { explainVerdict } from '../../../src/output/format/explain.js';
-import { explainReplay } from '../../../src/output/format/replay.js';
-import { stated, type TestText } from '../../support/stated.js';
-import { oneIn } from '../../support/tiers.js';
+import { check } from '../../../src/api/check.ts';
+import { replay, replayOptions, savedFields } from '../../../src/api/replay.ts';
+import { explainVerdict } from '../../../src/output/format/explain.ts';
+import { explainReplay } from '../../../src/output/format/replay.ts';
+import { stated, type TestText } from '../../support/stated.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 const tex = String.raw;
 const CONVEX = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L' };

@@ -1,20 +1,20 @@
 /** Tests that the parts of a check keep to their budgets, and that a lack of work never gives a wrong verdict. */
 
 import { describe, expect, it } from 'vitest';
-import { WORK_PER_SECOND, WORK_PER_TEST_CASE, withBudget, workDone } from '../../../src/common/work.js';
-import { proveClaim } from '../../../src/engines/proofs/prove.js';
-import { testAsymptoticClaim } from '../../../src/engines/testing/scaling/asymptoticStage.js';
-import { search, targets } from '../../../src/engines/testing/search/search.js';
-import { testClaim } from '../../../src/engines/testing/testClaim.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { drawPool } from '../../../src/model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { explainVerdict } from '../../../src/output/format/explain.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
+import { WORK_PER_SECOND, WORK_PER_TEST_CASE, withBudget, workDone } from '../../../src/common/work.ts';
+import { proveClaim } from '../../../src/engines/proofs/prove.ts';
+import { testAsymptoticClaim } from '../../../src/engines/testing/scaling/asymptoticStage.ts';
+import { search, targets } from '../../../src/engines/testing/search/search.ts';
+import { testClaim } from '../../../src/engines/testing/testClaim.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { drawPool } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { explainVerdict } from '../../../src/output/format/explain.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
 
 const descent = (claim: string): Theorem =>
   theorem({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim });

@@ -1,13 +1,13 @@
 /** Tests that a counterexample is found where it is, and is reported so that a reader can check it by hand. */
 
 import { describe, expect, it } from 'vitest';
-import { proveClaim } from '../../../src/engines/proofs/prove.js';
-import { check as checkOwn } from '../../../src/index.js';
-import { buildSetup } from '../../../src/model/simulation/setup/buildSetup.js';
-import { needsOffset } from '../../../src/model/simulation/setup/offset.js';
-import { explainVerdict } from '../../../src/output/format/explain.js';
-import { check } from '../../support/checkByTests.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { proveClaim } from '../../../src/engines/proofs/prove.ts';
+import { check as checkOwn } from '../../../src/index.ts';
+import { buildSetup } from '../../../src/model/simulation/setup/buildSetup.ts';
+import { needsOffset } from '../../../src/model/simulation/setup/offset.ts';
+import { explainVerdict } from '../../../src/output/format/explain.ts';
+import { check } from '../../support/checkByTests.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const GRADIENT_DESCENT = 'x_{k+1} = x_k - ∇f(x_k)/L';
 

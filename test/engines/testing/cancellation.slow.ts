@@ -1,9 +1,9 @@
 /** Tests that a difference of two nearly equal values never refutes a true claim, for each built-in function. */
 import { describe, expect, it } from 'vitest';
-import type { ScalarFunction } from '../../../src/language/ir/primitives.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
-import { stated, type TestText } from '../../support/stated.js';
+import type { ScalarFunction } from '../../../src/language/ir/primitives.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 /** For u in (0, 1e-100), each formula exceeds u/10. */
 const DIFFERENCES: Readonly<Record<ScalarFunction, string>> = {

@@ -1,14 +1,14 @@
 /** Tests which excesses are confirmed as counterexamples, with the example in the header of confirm.ts. */
 import { expect, it } from 'vitest';
-import { decide } from '../../../src/engines/testing/confirm/confirm.js';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import type { Precision } from '../../../src/model/simulation/arithmetics.js';
-import { caseEntries } from '../../../src/model/simulation/cases/testCasePool.js';
-import { comparisonRecords } from '../../../src/model/simulation/compare/comparisonRecords.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { quadratic } from '../../../src/scenarios.js';
-import { stated } from '../../support/stated.js';
+import { decide } from '../../../src/engines/testing/confirm/confirm.ts';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import type { Precision } from '../../../src/model/simulation/arithmetics.ts';
+import { caseEntries } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { comparisonRecords } from '../../../src/model/simulation/compare/comparisonRecords.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { quadratic } from '../../../src/scenarios.ts';
+import { stated } from '../../support/stated.ts';
 
 it.each([
   ['1 - h', 0, { outcome: 'holds' }],

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { coverage, untestedGenerality } from '../../../src/engines/testing/audit/coverage.js';
-import { premisesOf } from '../../../src/model/simulation/setup/writtenHypotheses.js';
-import { library } from '../../support/library.js';
-import { stated } from '../../support/stated.js';
+import { coverage, untestedGenerality } from '../../../src/engines/testing/audit/coverage.ts';
+import { premisesOf } from '../../../src/model/simulation/setup/writtenHypotheses.ts';
+import { library } from '../../support/library.ts';
+import { stated } from '../../support/stated.ts';
 
 describe('coverage', () => {
   const entries = coverage(library);

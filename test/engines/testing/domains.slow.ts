@@ -1,11 +1,11 @@
 /** Tests that an assumption keeps its points, its function and its domain. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { prove } from '../../../src/api/prove.js';
-import { verdictStatus } from '../../../src/api/verdictStatus.js';
-import { worstCase } from '../../../src/api/worstCase.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { prove } from '../../../src/api/prove.ts';
+import { verdictStatus } from '../../../src/api/verdictStatus.ts';
+import { worstCase } from '../../../src/api/worstCase.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const GD = 'x_{k+1} = x_k - ∇f(x_k)/L';
 const PROJECTED = 'x_{k+1} = proj(x_k - ∇f(x_k)/L)';

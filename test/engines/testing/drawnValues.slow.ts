@@ -1,6 +1,6 @@
 /** Tests that a bound which underflows or overflows at drawn parameters is not an input error. */
 import { expect, it } from 'vitest';
-import { check, theorem } from '../../../src/index.js';
+import { check, theorem } from '../../../src/index.ts';
 
 const COINS = ['n ∈ ℕ', 'eps > 0', 'z_1, ..., z_n ~ bernoulli(1/2)'];
 const GAUSSIAN = ['t > 0', 'z ~ N(0, 1)'];

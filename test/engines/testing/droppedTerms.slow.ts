@@ -7,19 +7,19 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { listPositions } from '../../../src/api/survey/rows.js';
-import { hasSuspect } from '../../../src/engines/testing/stages/longRunStage.js';
-import type { Expr } from '../../../src/language/ir/nodes.js';
-import { allStatements, expressionsOf, isApply, mapExpressions, rewrite } from '../../../src/language/ir/traverse.js';
-import { formulaText } from '../../../src/language/print/formula.js';
-import type { Method } from '../../../src/model/definitions/method.js';
-import { drawPool } from '../../../src/model/simulation/cases/testCasePool.js';
-import { compileMethod } from '../../../src/model/simulation/compile/method.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
-import { oneIn } from '../../support/tiers.js';
+import { listPositions } from '../../../src/api/survey/rows.ts';
+import { hasSuspect } from '../../../src/engines/testing/stages/longRunStage.ts';
+import type { Expr } from '../../../src/language/ir/nodes.ts';
+import { allStatements, expressionsOf, isApply, mapExpressions, rewrite } from '../../../src/language/ir/traverse.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import type { Method } from '../../../src/model/definitions/method.ts';
+import { drawPool } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { compileMethod } from '../../../src/model/simulation/compile/method.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 interface Drop {
   readonly sum: Expr;

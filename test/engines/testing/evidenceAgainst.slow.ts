@@ -1,7 +1,7 @@
 /** For a user's unproved claim, evidence against it is not a pass, and neither is the lack of any for it. */
 import { describe, expect, it } from 'vitest';
-import { check, reproduce, theorem } from '../../../src/index.js';
-import { CONVEX, descent } from '../../support/solvers.js';
+import { check, reproduce, theorem } from '../../../src/index.ts';
+import { CONVEX, descent } from '../../support/solvers.ts';
 
 const NOISE = ['unbiased', 'bounded-variance(sigma2)'] as const;
 const GD = 'x+ = x - ∇f(x)/L';

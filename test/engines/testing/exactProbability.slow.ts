@@ -1,7 +1,7 @@
 /** Tests claims about probabilities whose sample paths can be enumerated. */
 
 import { expect, it } from 'vitest';
-import { check, replay, theorem } from '../../../src/index.js';
+import { check, replay, theorem } from '../../../src/index.ts';
 
 const COINS = ['n ∈ ℕ', 'z_1, ..., z_n ~ bernoulli(1/2)'];
 const THREE = ['z_1, ..., z_3 ~ bernoulli(1/2)', 's = sum_{i=1}^3 z_i', 'a > 0'];

@@ -1,19 +1,19 @@
 /** No search drops an excess because its test case fails the audit, or because its confirmation throws. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { UnsupportedError } from '../../../src/common/errors.js';
-import { testAsymptoticClaim } from '../../../src/engines/testing/scaling/asymptoticStage.js';
-import { confirmExcess } from '../../../src/engines/testing/scaling/confirmExcess.js';
-import { searchUnboundedRanges } from '../../../src/engines/testing/scaling/unboundedRanges.js';
-import { CandidateFilter } from '../../../src/engines/testing/search/candidateFilter.js';
-import { search, targets } from '../../../src/engines/testing/search/search.js';
-import { dampedNewton } from '../../../src/methods.js';
-import type { Problem } from '../../../src/model/problems/problem.js';
-import { drawPool } from '../../../src/model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { stream } from '../../../src/numerics/random.js';
-import { library } from '../../support/library.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { UnsupportedError } from '../../../src/common/errors.ts';
+import { testAsymptoticClaim } from '../../../src/engines/testing/scaling/asymptoticStage.ts';
+import { confirmExcess } from '../../../src/engines/testing/scaling/confirmExcess.ts';
+import { searchUnboundedRanges } from '../../../src/engines/testing/scaling/unboundedRanges.ts';
+import { CandidateFilter } from '../../../src/engines/testing/search/candidateFilter.ts';
+import { search, targets } from '../../../src/engines/testing/search/search.ts';
+import { dampedNewton } from '../../../src/methods.ts';
+import type { Problem } from '../../../src/model/problems/problem.ts';
+import { drawPool } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { stream } from '../../../src/numerics/random.ts';
+import { library } from '../../support/library.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const effort = effortOf({});
 

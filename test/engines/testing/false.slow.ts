@@ -1,15 +1,15 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { exactEvidence } from '../../../src/engines/pep/evidence.js';
-import { untestedGenerality } from '../../../src/engines/testing/audit/coverage.js';
-import { worstCaseStage } from '../../../src/engines/testing/stages/worstCaseStage.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
-import { byTier } from '../../support/tiers.js';
+import { exactEvidence } from '../../../src/engines/pep/evidence.ts';
+import { untestedGenerality } from '../../../src/engines/testing/audit/coverage.ts';
+import { worstCaseStage } from '../../../src/engines/testing/stages/worstCaseStage.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const folder = new URL('./false/', import.meta.url);
 const DOUBTS = ['violated', 'inconclusive'];

@@ -1,9 +1,9 @@
 /** Tests that the false theorems of the benchmark of power can still be derived from the handbook. */
 
 import { expect, test } from 'vitest';
-import { DEVELOPMENT_SET } from '../../../bench/power/development.js';
-import { buildFalseTheorem, editRule } from '../../../bench/power/falseTheorem.js';
-import { HELD_OUT_SET } from '../../../bench/power/heldOut.js';
+import { DEVELOPMENT_SET } from '../../../bench/power/development.ts';
+import { buildFalseTheorem, editRule } from '../../../bench/power/falseTheorem.ts';
+import { HELD_OUT_SET } from '../../../bench/power/heldOut.ts';
 
 test.each([...DEVELOPMENT_SET, ...HELD_OUT_SET])('derives one claim without test cases from $id', (entry) => {
   const theorem = buildFalseTheorem(entry);

@@ -1,16 +1,16 @@
 /** Tests that verdicts and proofs are about the numerical hypotheses as they were written. */
 
 import { describe, expect, it } from 'vitest';
-import { ask } from '../../../src/api/ask.js';
-import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { prove } from '../../../src/api/prove.js';
-import { show } from '../../../src/api/show.js';
-import { worstCase } from '../../../src/api/worstCase.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { explainVerdict } from '../../../src/output/format/explain.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { ask } from '../../../src/api/ask.ts';
+import { check } from '../../../src/api/check.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { prove } from '../../../src/api/prove.ts';
+import { show } from '../../../src/api/show.ts';
+import { worstCase } from '../../../src/api/worstCase.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { explainVerdict } from '../../../src/output/format/explain.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const DESCENT = 'f(x_{k+1}) <= f(x_k)';
 

@@ -1,8 +1,8 @@
 /** A constant that was rounded to an integer refutes no true claim, and a count remains exact. */
 import { expect, it } from 'vitest';
-import { check } from '../../../src/index.js';
-import { stated } from '../../support/stated.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { check } from '../../../src/index.ts';
+import { stated } from '../../support/stated.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const aboutGossip = (claim: string) =>
   stated({

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { check } from '../../../src/engines/check/check.js';
-import { library } from '../../support/library.js';
-import { stated } from '../../support/stated.js';
+import { check } from '../../../src/engines/check/check.ts';
+import { library } from '../../support/library.ts';
+import { stated } from '../../support/stated.ts';
 
 const unguarded = (claim: string): readonly string[] => {
   const {

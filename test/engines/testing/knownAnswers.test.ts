@@ -3,16 +3,16 @@
  * from x_0 = 2 with random signs, x_1 is 0.5 or 1.5, and x_2 is -0.25, 0.25, 0.75 or 1.25.
  */
 import { describe, expect, it } from 'vitest';
-import { computation } from '../../../src/define.js';
-import { RatioMeter } from '../../../src/engines/testing/scaling/ratio.js';
-import { testClaim } from '../../../src/engines/testing/testClaim.js';
-import { verdictOf } from '../../../src/engines/testing/verdict/claimResult.js';
-import { type CaseInput, on } from '../../../src/model/definitions/caseSpec.js';
-import { caseEntries } from '../../../src/model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { gaussian, noNoise, quadratic, rademacher } from '../../../src/scenarios.js';
-import { stated } from '../../support/stated.js';
+import { computation } from '../../../src/define.ts';
+import { RatioMeter } from '../../../src/engines/testing/scaling/ratio.ts';
+import { testClaim } from '../../../src/engines/testing/testClaim.ts';
+import { verdictOf } from '../../../src/engines/testing/verdict/claimResult.ts';
+import { type CaseInput, on } from '../../../src/model/definitions/caseSpec.ts';
+import { caseEntries } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { gaussian, noNoise, quadratic, rademacher } from '../../../src/scenarios.ts';
+import { stated } from '../../support/stated.ts';
 
 const PARABOLA = quadratic({ spectrum: [1], start: [2] });
 const SIGNS = on(PARABOLA, rademacher({ B: 1 }), { T: 2 });

@@ -1,6 +1,6 @@
 import { theorem } from 'boundlab';
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
+import { check } from '../../../src/api/check.ts';
 
 const DESCENT = { assumes: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L' } as const;
 

@@ -1,9 +1,9 @@
 /** Tests that a hypothesis without a name supports a pass only if some problem satisfies it tightly. */
 
 import { describe, expect, it } from 'vitest';
-import { resolveTheorem } from '../../../src/api/handbook.js';
-import { check } from '../../../src/engines/check/check.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
+import { resolveTheorem } from '../../../src/api/handbook.ts';
+import { check } from '../../../src/engines/check/check.ts';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
 
 function verdictOf(json: TheoremJson) {
   const theorem = theoremFromJson({ where: ['eta > 0'], testRanges: { T: '1..1' }, ...json });

@@ -3,7 +3,7 @@
 import { assumption, check, custom, theorem } from 'boundlab';
 import { exponentiatedGradient } from 'boundlab/methods';
 import { expect, it } from 'vitest';
-import { library } from '../../support/library.js';
+import { library } from '../../support/library.ts';
 
 const hedge = (condition: string) =>
   theorem({

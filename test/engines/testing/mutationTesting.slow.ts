@@ -2,8 +2,8 @@ import { computation, on, theorem } from 'boundlab';
 import { fista, gradientDescent } from 'boundlab/methods';
 import { quadratic, wavyBowl } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
 
 describe('a counterexample', () => {
   it('refutes nothing if the method cannot run on it, and names the missing oracle', () => {

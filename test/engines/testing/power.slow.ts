@@ -1,6 +1,6 @@
 /** Keeps the theorems that `npm run bench -- power` decides correctly at all five seeds. */
 import { describe, expect, it } from 'vitest';
-import { type PowerCase, SETS } from '../../../bench/power/sets.js';
+import { type PowerCase, SETS } from '../../../bench/power/sets.ts';
 
 const ALWAYS_REFUTED = [
   'clipping-without-bias',

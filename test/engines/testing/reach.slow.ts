@@ -2,9 +2,9 @@
  * False claims that fail only at the end of a range, or at long horizons, high dimensions or large condition numbers.
  */
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { stated, type TestText } from '../../support/stated.js';
-import { byTier, oneIn } from '../../support/tiers.js';
+import { check } from '../../../src/api/check.ts';
+import { stated, type TestText } from '../../support/stated.ts';
+import { byTier, oneIn } from '../../support/tiers.ts';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];

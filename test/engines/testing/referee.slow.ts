@@ -1,7 +1,7 @@
 /** Hypotheses as papers state them, and what a pass is worth. */
 import { describe, expect, it } from 'vitest';
-import { check, explainVerdict, theorem } from '../../../src/index.js';
-import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.js';
+import { check, explainVerdict, theorem } from '../../../src/index.ts';
+import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.ts';
 
 const quickly = (spec: TheoremSpec<Rules>) => check(theorem({ title: 'mine', ...spec }), { quick: true });
 const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)'] as const;

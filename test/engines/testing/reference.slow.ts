@@ -2,14 +2,14 @@
 
 import { gaussian, quadratic } from 'boundlab/scenarios';
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { referenceSides } from '../../../src/engines/testing/reference/recompute.js';
-import { soleSymbol } from '../../../src/language/ir/formula.js';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { resolveDeclaredCase } from '../../../src/model/simulation/setup/declaredCase.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { check } from '../../../src/api/check.ts';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { referenceSides } from '../../../src/engines/testing/reference/recompute.ts';
+import { soleSymbol } from '../../../src/language/ir/formula.ts';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { resolveDeclaredCase } from '../../../src/model/simulation/setup/declaredCase.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const DESCENT = { assumes: CONVEX, method: 'x+ = x - ∇f(x)/L' };

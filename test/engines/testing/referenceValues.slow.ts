@@ -1,14 +1,14 @@
 /** mathjs reproduces the recorded values of the handbook, for every claim within its reach. */
 
 import { expect, it } from 'vitest';
-import { UnsupportedError } from '../../../src/common/errors.js';
-import { referenceSides } from '../../../src/engines/testing/reference/recompute.js';
-import type { ComposedInstance } from '../../../src/model/simulation/setup/testCase.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { readRecording } from '../../handbook/recording/store.js';
-import type { RecordedCase } from '../../handbook/recording/values.js';
-import { library } from '../../support/library.js';
-import { oneIn } from '../../support/tiers.js';
+import { UnsupportedError } from '../../../src/common/errors.ts';
+import { referenceSides } from '../../../src/engines/testing/reference/recompute.ts';
+import type { ComposedInstance } from '../../../src/model/simulation/setup/testCase.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { readRecording } from '../../handbook/recording/store.ts';
+import type { RecordedCase } from '../../handbook/recording/values.ts';
+import { library } from '../../support/library.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 /** The recording is in float64. It loses digits in a run, and where terms of size 1 cancel. */
 const RELATIVE = 1e-7;

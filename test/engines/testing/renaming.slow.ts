@@ -1,8 +1,8 @@
 /** The tests of a user's theorem do not depend on its name. */
 import { expect, it } from 'vitest';
-import type { Verdict } from '../../../src/engines/testing/verdict/verdict.js';
-import { check, theorem } from '../../../src/index.js';
-import { boundlab, emptyFolder, jsonLines, writeText } from '../../cli/boundlab.js';
+import type { Verdict } from '../../../src/engines/testing/verdict/verdict.ts';
+import { check, theorem } from '../../../src/index.ts';
+import { boundlab, emptyFolder, jsonLines, writeText } from '../../cli/boundlab.ts';
 
 const SPEC = {
   assumes: ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'],

@@ -1,16 +1,16 @@
 /** Tests that rounding, overflow and NaN never refute a true claim, and never hide a false one. */
 import { describe, expect, it } from 'vitest';
-import { computation } from '../../../src/model/library/computations/computation.js';
-import { generic } from '../../../src/model/problems/functions/buildingBlock.js';
-import { diagonalQuadratic } from '../../../src/model/problems/functions/diagonalQuadratic.js';
-import { real, record } from '../../../src/model/problems/generators.js';
-import { scenario } from '../../../src/model/problems/scenario.js';
-import { comparer } from '../../../src/model/simulation/compare/compare.js';
-import type { Library } from '../../../src/model/simulation/setup/registry.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { computation } from '../../../src/model/library/computations/computation.ts';
+import { generic } from '../../../src/model/problems/functions/buildingBlock.ts';
+import { diagonalQuadratic } from '../../../src/model/problems/functions/diagonalQuadratic.ts';
+import { real, record } from '../../../src/model/problems/generators.ts';
+import { scenario } from '../../../src/model/problems/scenario.ts';
+import { comparer } from '../../../src/model/simulation/compare/compare.ts';
+import type { Library } from '../../../src/model/simulation/setup/registry.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const checkText = (text: TestText, scenarios: Library['scenarios'] = library.scenarios) =>
   check('test/rounding', stated(text).theorem, { ...library, scenarios });

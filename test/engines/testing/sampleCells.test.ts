@@ -1,13 +1,13 @@
 /** Executes the example in the header of sampleCells.ts. */
 import { expect, it } from 'vitest';
-import { createCells, sampleUpTo } from '../../../src/engines/testing/sampling/sampleCells.js';
-import type { SampledMean } from '../../../src/engines/testing/statistics/sampledMean.js';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import { caseEntries } from '../../../src/model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { quadratic, rademacher } from '../../../src/scenarios.js';
-import { stated } from '../../support/stated.js';
+import { createCells, sampleUpTo } from '../../../src/engines/testing/sampling/sampleCells.ts';
+import type { SampledMean } from '../../../src/engines/testing/statistics/sampledMean.ts';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import { caseEntries } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { quadratic, rademacher } from '../../../src/scenarios.ts';
+import { stated } from '../../support/stated.ts';
 
 function cellsAfterFourRuns(claim: string) {
   const underTest = stated({

@@ -1,8 +1,8 @@
 /** A large sample mean refutes an upper bound only if no rare negative value can offset it. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const checked = (quantity: string, where: readonly string[] = [], samplingBound?: string) =>
   check(

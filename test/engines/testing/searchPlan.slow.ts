@@ -1,10 +1,10 @@
 /** Tests that the searches keep to their plan, and that a verdict names the stage that has refuted its claim. */
 
 import { expect, it } from 'vitest';
-import { UNPROVED_THEOREMS } from '../../../bench/commands/unprovedTheorems.js';
-import { WORK_PER_SECOND, workDone } from '../../../src/common/work.js';
-import { check, explainVerdict } from '../../../src/index.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
+import { UNPROVED_THEOREMS } from '../../../bench/commands/unprovedTheorems.ts';
+import { WORK_PER_SECOND, workDone } from '../../../src/common/work.ts';
+import { check, explainVerdict } from '../../../src/index.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
 
 function nominalSeconds(compute: () => unknown): number {
   const start = workDone();

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/engines/check/check.js';
-import { library } from '../../support/library.js';
+import { check } from '../../../src/engines/check/check.ts';
+import { library } from '../../support/library.ts';
 
 /** The id in the handbook of each case below that runs under another id. */
 const CURRENT_IDS: Readonly<Record<string, string>> = {

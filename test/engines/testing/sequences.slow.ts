@@ -1,8 +1,8 @@
 /** Tests claims that fail only on special sequences, and recomputes counterexamples from their descriptions. */
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { explainVerdict } from '../../../src/output/format/explain.js';
+import { check } from '../../../src/api/check.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { explainVerdict } from '../../../src/output/format/explain.ts';
 
 const checkText = (text: Parameters<typeof theoremFromJson>[0], quick = false) =>
   check(theoremFromJson(text), { quick });

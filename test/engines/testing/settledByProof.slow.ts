@@ -1,12 +1,12 @@
 /** A checked proof settles what the tests leave undecided, but neither an excess nor a contradiction. */
 import { describe, expect, it } from 'vitest';
-import { CheckContext } from '../../../src/engines/check/context.js';
-import { checkProofs, settleByProofs } from '../../../src/engines/check/stages.js';
-import { type ClaimResult, type Undecided, verdictOf } from '../../../src/engines/testing/verdict/claimResult.js';
-import { check, explainVerdict } from '../../../src/index.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
-import { PROVED_BOUND, provedTheorem } from '../../support/provedTheorem.js';
+import { CheckContext } from '../../../src/engines/check/context.ts';
+import { checkProofs, settleByProofs } from '../../../src/engines/check/stages.ts';
+import { type ClaimResult, type Undecided, verdictOf } from '../../../src/engines/testing/verdict/claimResult.ts';
+import { check, explainVerdict } from '../../../src/index.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
+import { PROVED_BOUND, provedTheorem } from '../../support/provedTheorem.ts';
 
 type Changes = Parameters<typeof provedTheorem>[0];
 const report = (changes: Changes): string => explainVerdict(check(provedTheorem(changes), { quick: true }));

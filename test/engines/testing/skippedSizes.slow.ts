@@ -1,8 +1,8 @@
 /** The wider search skips the sizes at which a claim cannot be evaluated. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 it('needs no sampling bound for a signed quantity whose expectation is exact in the test ranges', {
   tags: 'release',

@@ -1,5 +1,5 @@
-import { measure } from '../../../src/model/simulation/define/defineMeasure.js';
-import type { Scalar, Scalars } from '../../../src/numerics/spaces/space.js';
+import { measure } from '../../../src/model/simulation/define/defineMeasure.ts';
+import type { Scalar, Scalars } from '../../../src/numerics/spaces/space.ts';
 
 /** Defines a non-Euclidean norm of the gradient, by combining the absolute partial derivatives. */
 export const slopes = (latex: string, joined: (scalar: Scalars, all: Scalar, slope: Scalar) => Scalar) =>

@@ -1,11 +1,11 @@
 /** Tests that long coupled runs refute false stability bounds, which come without a counterexample. */
 import { expect, it } from 'vitest';
-import { hypothesesAndClaims } from '../../../src/api/theoremAt.js';
-import { check, theorem } from '../../../src/index.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.js';
-import { specOf } from '../../../src/model/reader/theorem.js';
-import { theorems } from '../../../theorems/index.js';
+import { hypothesesAndClaims } from '../../../src/api/theoremAt.ts';
+import { check, theorem } from '../../../src/index.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.ts';
+import { specOf } from '../../../src/model/reader/theorem.ts';
+import { theorems } from '../../../theorems/index.ts';
 
 const SEEDS = [1, 2, 3];
 const localSgd = theorems['stability/local-sgd-convex'];

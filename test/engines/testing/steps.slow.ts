@@ -1,11 +1,11 @@
 /** Tests claims about one step of a proof: each true one holds, and a false variant of it is violated. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { explainVerdict } from '../../../src/output/format/explain.js';
-import { stated, type TestText } from '../../support/stated.js';
-import { oneIn } from '../../support/tiers.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { check } from '../../../src/api/check.ts';
+import { explainVerdict } from '../../../src/output/format/explain.ts';
+import { stated, type TestText } from '../../support/stated.ts';
+import { oneIn } from '../../support/tiers.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const NOISE = ['unbiased', 'bounded-variance(sigma^2)'];
 const SGD = { assumes: ['strongly-convex(mu)', 'smooth(L)', ...NOISE], where: ['0 < eta <= 1/L'] };

@@ -4,10 +4,10 @@ import {
   gradientDescent,
   polyakGradientDescent,
   stochasticGradientDescent,
-} from '../../../src/model/library/methods/gradientSteps.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
-import { stated, type TestText } from '../../support/stated.js';
+} from '../../../src/model/library/methods/gradientSteps.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 /** Checks a theorem with a search of several seconds. */
 const claims = (text: TestText, seed: number) =>

@@ -1,12 +1,12 @@
 /** Sampled comparisons that lack only precision do not fail a claim, but one that speaks against it does. */
 import { expect, it } from 'vitest';
-import { testBySampling } from '../../../src/engines/testing/sampling/sampled.js';
-import { SampledMean } from '../../../src/engines/testing/statistics/sampledMean.js';
-import { check, theorem } from '../../../src/index.js';
-import { drawPool } from '../../../src/model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { stated } from '../../support/stated.js';
+import { testBySampling } from '../../../src/engines/testing/sampling/sampled.ts';
+import { SampledMean } from '../../../src/engines/testing/statistics/sampledMean.ts';
+import { check, theorem } from '../../../src/index.ts';
+import { drawPool } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { stated } from '../../support/stated.ts';
 
 /** Samples an event that never occurs, with one bound for a < 1/2 and another for the other test cases. */
 function sampleWithBounds(first: string, second: string) {

@@ -1,20 +1,20 @@
 /** Claims as users write them, each of a kind that once got a wrong verdict or a confusing report. */
 import { describe, expect, it } from 'vitest';
-import { huber } from '../../../scenarios/convex/huber.js';
-import { check } from '../../../src/api/check.js';
-import { untestedGenerality } from '../../../src/engines/testing/audit/coverage.js';
-import { attempt } from '../../../src/engines/testing/proposals/attempt.js';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { comparisonRecords } from '../../../src/model/simulation/compare/comparisonRecords.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { explainVerdict } from '../../../src/output/format/explain.js';
-import { stated, type TestText } from '../../support/stated.js';
-import { oneIn } from '../../support/tiers.js';
+import { huber } from '../../../scenarios/convex/huber.ts';
+import { check } from '../../../src/api/check.ts';
+import { untestedGenerality } from '../../../src/engines/testing/audit/coverage.ts';
+import { attempt } from '../../../src/engines/testing/proposals/attempt.ts';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { comparisonRecords } from '../../../src/model/simulation/compare/comparisonRecords.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { explainVerdict } from '../../../src/output/format/explain.ts';
+import { stated, type TestText } from '../../support/stated.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const NOISE = ['unbiased', 'bounded-variance(sigma2)'];

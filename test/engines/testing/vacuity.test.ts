@@ -1,10 +1,10 @@
 /** A convergence claim is vacuous if it also holds for a method that does not move. */
 import { describe, expect, it } from 'vitest';
-import { isVacuous } from '../../../src/engines/testing/stages/vacuity.js';
-import { drawPool } from '../../../src/model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { isVacuous } from '../../../src/engines/testing/stages/vacuity.ts';
+import { drawPool } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const SUBGRADIENT: TestText = {
   assumes: ['convex', 'lipschitz(G)', 'minimizer'],

@@ -1,15 +1,15 @@
 /** Tests that rounding errors of a quantity that is exactly 0 never refute a claim. */
 
 import { describe, expect, it } from 'vitest';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import { computation } from '../../../src/model/library/computations/computation.js';
-import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { comparer } from '../../../src/model/simulation/compare/compare.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
-import { byTier } from '../../support/tiers.js';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import { computation } from '../../../src/model/library/computations/computation.ts';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { comparer } from '../../../src/model/simulation/compare/compare.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
+import { byTier } from '../../support/tiers.ts';
 
 const SEEDS = byTier({ gate: [1], release: [1, 2, 3, 4, 5] });
 

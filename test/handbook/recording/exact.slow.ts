@@ -1,10 +1,10 @@
 /** Verifies every proof of the handbook and solves every worst case. Neither depends on a seed or needs a search. */
 import { expect, it } from 'vitest';
-import { CheckContext } from '../../../src/engines/check/context.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
-import { differences, readRecording } from './store.js';
-import { recordExactResults } from './verdicts.js';
+import { CheckContext } from '../../../src/engines/check/context.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
+import { differences, readRecording } from './store.ts';
+import { recordExactResults } from './verdicts.ts';
 
 const recorded = readRecording<ReturnType<typeof recordExactResults>>('verdicts');
 

@@ -1,6 +1,6 @@
 /** Tests that the comparison with the recording notices small changes. */
 import { expect, it } from 'vitest';
-import { differences, toJson, withRoundingErrors } from './store.js';
+import { differences, toJson, withRoundingErrors } from './store.ts';
 
 it('accepts rounding errors, relative to the largest value of a run', () => {
   expect(differences({ left: [1, 1e-20] }, { left: [1 + 1e-14, 3e-20] })).toEqual([]);

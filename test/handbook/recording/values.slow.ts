@@ -1,8 +1,8 @@
 /** Compares both sides of every claim of the handbook with the recording. */
 import { expect, it } from 'vitest';
-import { library } from '../../support/library.js';
-import { differences, readRecording } from './store.js';
-import { type RecordedCase, recordValues } from './values.js';
+import { library } from '../../support/library.ts';
+import { differences, readRecording } from './store.ts';
+import { type RecordedCase, recordValues } from './values.ts';
 
 const recorded = readRecording<RecordedCase[]>('values');
 

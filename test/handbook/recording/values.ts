@@ -1,11 +1,11 @@
 /** Evaluates both sides of a theorem's claims on fixed test cases, for the recording. */
 
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { library } from '../../../src/api/handbook.js';
-import { drawPool } from '../../../src/model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { toJson } from './store.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { library } from '../../../src/api/handbook.ts';
+import { drawPool } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { toJson } from './store.ts';
 
 /** The recording stores its test cases, so that it still applies after a change to the generators. */
 interface RecordedInput {

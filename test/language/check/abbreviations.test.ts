@@ -1,9 +1,9 @@
 import { gradientDescent } from 'boundlab/methods';
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../../src/index.js';
-import { formulaText } from '../../../src/language/print/formula.js';
-import { mapQuantifier } from '../../../src/model/definitions/claim.js';
-import { claimText } from '../../../src/model/simulation/text/describe.js';
+import { theorem } from '../../../src/index.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import { mapQuantifier } from '../../../src/model/definitions/claim.ts';
+import { claimText } from '../../../src/model/simulation/text/describe.ts';
 
 const claimOf = (claim: string) =>
   theorem({

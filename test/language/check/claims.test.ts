@@ -1,8 +1,8 @@
 /** Tests claims about the run of a method: their values, how they are read, and why some are rejected. */
 
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { aboutRun, expectRejection, type Fields, readingOf, valueOnRun } from '../evaluate.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { aboutRun, expectRejection, type Fields, readingOf, valueOnRun } from '../evaluate.ts';
 
 const QUADRATIC: Fields = { assumes: ['quadratic', 'minimizer'] };
 

@@ -1,7 +1,7 @@
 /** Tests the type rules and the definitions of theorems without a method, by values and by error messages. */
 
 import { describe, expect, it } from 'vitest';
-import { aboutData, expectRejection, type Fields, valueOnData } from '../evaluate.js';
+import { aboutData, expectRejection, type Fields, valueOnData } from '../evaluate.ts';
 
 describe('with n = 2, c = 3, u = (1, -2), v = (3, 4) and A = [[1, 2], [3, 4]], the formula', () => {
   it.each<[string, number, Fields?]>([

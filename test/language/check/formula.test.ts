@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { FormulaError } from '../../../src/common/errors.js';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import { compile, freeSymbols, isAffine } from '../../../src/language/ir/formula.js';
-import { type Arithmetic, float64, precise } from '../../../src/numerics/arithmetic.js';
+import { FormulaError } from '../../../src/common/errors.ts';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import { compile, freeSymbols, isAffine } from '../../../src/language/ir/formula.ts';
+import { type Arithmetic, float64, precise } from '../../../src/numerics/arithmetic.ts';
 
 const scope = (values: Record<string, number>, A: Arithmetic<unknown>) =>
   Object.fromEntries(Object.entries(values).map(([name, value]) => [name, A.of(value)]));

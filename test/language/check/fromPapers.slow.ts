@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const SUM = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each', 'variance-at-minimizer(sigma2)'];
 

@@ -3,10 +3,10 @@
 import { on } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { textsOf } from '../../../src/model/problems/assumption.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { textsOf } from '../../../src/model/problems/assumption.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const tex = String.raw;
 const STEPS = tex`x_{k+1} = x_k - \eta_k \nabla f(x_k)`;

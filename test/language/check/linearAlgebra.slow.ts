@@ -1,8 +1,8 @@
 /** Checks claims about random vectors and matrices. */
 
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { check, value } from './linearAlgebraFixtures.js';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { check, value } from './linearAlgebraFixtures.ts';
 
 describe('a random variable', () => {
   const judged = (where: Record<string, string>, claim: string, given?: string) =>

@@ -1,10 +1,10 @@
 /** Definitions that linearAlgebra.test.ts and linearAlgebra.slow.ts share. */
 
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { check as judge } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { check as judge } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
 
 export const parameters = {
   n: '1..3',

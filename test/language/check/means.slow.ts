@@ -1,7 +1,7 @@
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { Typesetter } from '../../../src/model/simulation/text/claimLatex.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { Typesetter } from '../../../src/model/simulation/text/claimLatex.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const saying = (claim: string) =>
   theorem({

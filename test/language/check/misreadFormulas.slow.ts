@@ -3,14 +3,14 @@
 import { on } from 'boundlab';
 import { quadratic } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { worstCase } from '../../../src/api/worstCase.js';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { formulaText } from '../../../src/language/print/formula.js';
-import { assumption } from '../../../src/model/problems/assumption.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import type { TestText } from '../../support/stated.js';
+import { check } from '../../../src/api/check.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { worstCase } from '../../../src/api/worstCase.ts';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import { assumption } from '../../../src/model/problems/assumption.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import type { TestText } from '../../support/stated.ts';
 
 type Spec = Partial<TestText>;
 /** A label, and a function that evaluates one side of a claim. */

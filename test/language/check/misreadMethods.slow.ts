@@ -5,15 +5,15 @@
 import { on, theorem } from 'boundlab';
 import { quadratic, tiltedQuadratics } from 'boundlab/scenarios';
 import { describe, expect, it } from 'vitest';
-import { huber } from '../../../scenarios/convex/huber.js';
-import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { worstCase } from '../../../src/api/worstCase.js';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { formulaText } from '../../../src/language/print/formula.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { textsOf } from '../../../src/model/problems/assumption.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
+import { huber } from '../../../scenarios/convex/huber.ts';
+import { check } from '../../../src/api/check.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { worstCase } from '../../../src/api/worstCase.ts';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { textsOf } from '../../../src/model/problems/assumption.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const STRONGLY_CONVEX = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];

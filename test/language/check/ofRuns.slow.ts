@@ -1,10 +1,10 @@
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { formulaText } from '../../../src/language/print/formula.js';
-import { Typesetter } from '../../../src/model/simulation/text/claimLatex.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import { Typesetter } from '../../../src/model/simulation/text/claimLatex.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const HEAVY_BALL = [
   'q = ∇f(x)',

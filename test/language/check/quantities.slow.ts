@@ -1,7 +1,7 @@
 import { theorem } from 'boundlab';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { check } from '../../../src/api/check.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 describe('a scalar variable of a method', () => {
   it('has the unit that the theorem declares', () => {

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { checkUpdateRule } from '../../../src/language/check/updateRule.js';
-import { parseRule } from '../../../src/language/syntax/statements.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { check } from '../../../src/api/check.ts';
+import { checkUpdateRule } from '../../../src/language/check/updateRule.ts';
+import { parseRule } from '../../../src/language/syntax/statements.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 it.each([
   ['x+ = x - ∇f(x)', { x: Infinity }],

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { symbolic } from '../../../src/language/ir/formula.js';
-import { formulaText } from '../../../src/language/print/formula.js';
-import { latexOf } from '../../../src/language/print/latex.js';
-import { claimText } from '../../../src/model/simulation/text/describe.js';
-import { expectClose } from '../../support/expectClose.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { symbolic } from '../../../src/language/ir/formula.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import { latexOf } from '../../../src/language/print/latex.ts';
+import { claimText } from '../../../src/model/simulation/text/describe.ts';
+import { expectClose } from '../../support/expectClose.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const descent = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L' };
 

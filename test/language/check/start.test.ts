@@ -1,10 +1,10 @@
 /** Executes the examples in the headers of terms.ts, start.ts and positions.ts. */
 import { expect, it } from 'vitest';
-import { Start } from '../../../src/language/check/start.js';
-import { type Term, Terms } from '../../../src/language/check/terms.js';
-import { checkUpdateRule } from '../../../src/language/check/updateRule.js';
-import { parseExpression } from '../../../src/language/syntax/parser.js';
-import { parseRule } from '../../../src/language/syntax/statements.js';
+import { Start } from '../../../src/language/check/start.ts';
+import { type Term, Terms } from '../../../src/language/check/terms.ts';
+import { checkUpdateRule } from '../../../src/language/check/updateRule.ts';
+import { parseExpression } from '../../../src/language/syntax/parser.ts';
+import { parseRule } from '../../../src/language/syntax/statements.ts';
 
 const rule = (text: string) => parseRule([{ text, where: 'method' }]);
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import { unitsOf as unitsOfTree } from '../../../src/language/check/units.js';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import { unitsOf as unitsOfTree } from '../../../src/language/check/units.ts';
 
 const unitsOf = (text: string, symbols: Record<string, string>) => unitsOfTree(parseFormula(text), symbols);
 

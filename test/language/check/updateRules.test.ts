@@ -1,7 +1,7 @@
 /** Tests the less common forms of update rules by their iterates, and the messages for rules that cannot run. */
 
 import { describe, expect, it } from 'vitest';
-import { expectRejection, type Fields, readingOf, valueOnRun } from '../evaluate.js';
+import { expectRejection, type Fields, readingOf, valueOnRun } from '../evaluate.ts';
 
 const PROXIMABLE = { assumes: ['convex', 'proximable', 'smooth(L)', 'minimizer'] };
 const NOISY = { assumes: ['finite-sum(n)', 'smooth(L)@each', 'unbiased', 'bounded-variance(sigma2)', 'minimizer'] };

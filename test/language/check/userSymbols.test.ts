@@ -1,13 +1,13 @@
 /** Tests that a declared name wins over a built-in one, and that results use the author's symbols. */
 
 import { describe, expect, it } from 'vitest';
-import { ask } from '../../../src/api/ask.js';
-import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { worstCase } from '../../../src/api/worstCase.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { counterexampleLines } from '../../../src/output/format/counterexample.js';
-import { explainWorstCase } from '../../../src/output/format/worstCase.js';
+import { ask } from '../../../src/api/ask.ts';
+import { check } from '../../../src/api/check.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { worstCase } from '../../../src/api/worstCase.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { counterexampleLines } from '../../../src/output/format/counterexample.ts';
+import { explainWorstCase } from '../../../src/output/format/worstCase.ts';
 
 const assumes = ['convex', 'smooth(L)', 'minimizer'] as const;
 

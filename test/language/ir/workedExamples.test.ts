@@ -1,12 +1,12 @@
 /** Executes the examples in the headers of randomness.ts and ranges.ts. */
 import { describe, expect, it } from 'vitest';
-import { COUNTER, literal, reference } from '../../../src/language/ir/build.js';
-import type { ExprOf } from '../../../src/language/ir/nodes.js';
-import { isRandom, markRandomVariables } from '../../../src/language/ir/randomness.js';
-import { coversAll, impliedFirst, impliedSizes, usesOf } from '../../../src/language/ir/ranges.js';
-import { formulaText } from '../../../src/language/print/formula.js';
-import { method } from '../../../src/model/simulation/define/defineMethod.js';
-import { formulaChecker } from '../../support/formulaChecker.js';
+import { COUNTER, literal, reference } from '../../../src/language/ir/build.ts';
+import type { ExprOf } from '../../../src/language/ir/nodes.ts';
+import { isRandom, markRandomVariables } from '../../../src/language/ir/randomness.ts';
+import { coversAll, impliedFirst, impliedSizes, usesOf } from '../../../src/language/ir/ranges.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import { method } from '../../../src/model/simulation/define/defineMethod.ts';
+import { formulaChecker } from '../../support/formulaChecker.ts';
 
 describe('isRandom', () => {
   it('gives the values of the worked example for a method', () => {

@@ -1,7 +1,7 @@
 /** Tests the reading of formulas that are pasted from the displays of a paper. */
 
 import { expect, it } from 'vitest';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
 
 const tex = String.raw;
 const STEP = tex`x_{t+1} = x_t - \nabla f(x_t)/L`;

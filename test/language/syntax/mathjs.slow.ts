@@ -1,12 +1,12 @@
 import { all, create } from 'mathjs/number';
 import { describe, expect, it } from 'vitest';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import { compile, freeSymbols, mapLeaves, symbolic, valueKey } from '../../../src/language/ir/formula.js';
-import type { Expr } from '../../../src/language/ir/nodes.js';
-import { formulaText } from '../../../src/language/print/formula.js';
-import { claimFormulas } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { float64 } from '../../../src/numerics/arithmetic.js';
-import { library } from '../../support/library.js';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import { compile, freeSymbols, mapLeaves, symbolic, valueKey } from '../../../src/language/ir/formula.ts';
+import type { Expr } from '../../../src/language/ir/nodes.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import { claimFormulas } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { float64 } from '../../../src/numerics/arithmetic.ts';
+import { library } from '../../support/library.ts';
 
 /** mathjs reads the same syntax with a parser and functions of its own. */
 const math = create(all);

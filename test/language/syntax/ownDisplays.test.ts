@@ -1,9 +1,9 @@
 /** Tests that the notation which only our own displays use is read back as the same statement. */
 
 import { expect, it } from 'vitest';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { TRAINING_MEASURES } from '../../../src/model/reader/subjects/libraryQuantities.js';
-import { typesetTexts } from '../../output/statement/statements.js';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { TRAINING_MEASURES } from '../../../src/model/reader/subjects/libraryQuantities.ts';
+import { typesetTexts } from '../../output/statement/statements.ts';
 
 const tex = String.raw;
 

@@ -1,8 +1,8 @@
 /** Tests the less common spellings of formulas by their values, and the messages for syntax errors. */
 
 import { describe, expect, it } from 'vitest';
-import { aboutData, expectRejection, readingOf, valueOnData, valueOnRun } from '../evaluate.js';
-import { toLatex } from '../toLatex.js';
+import { aboutData, expectRejection, readingOf, valueOnData, valueOnRun } from '../evaluate.ts';
+import { toLatex } from '../toLatex.ts';
 
 const tex = String.raw;
 

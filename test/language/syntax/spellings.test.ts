@@ -1,11 +1,11 @@
 /** Tests that a symbol is the same in Unicode, ASCII and LaTeX, for every entry of the lexer's tables. */
 
 import { describe, expect, it } from 'vitest';
-import { GREEK } from '../../../src/common/greek.js';
-import { ACCENTS, COMMANDS } from '../../../src/language/syntax/commands.js';
-import { LETTERS, SIGNS } from '../../../src/language/syntax/lexer.js';
-import { tokenize } from '../../../src/language/syntax/tokenStream.js';
-import { stated } from '../../support/stated.js';
+import { GREEK } from '../../../src/common/greek.ts';
+import { ACCENTS, COMMANDS } from '../../../src/language/syntax/commands.ts';
+import { LETTERS, SIGNS } from '../../../src/language/syntax/lexer.ts';
+import { tokenize } from '../../../src/language/syntax/tokenStream.ts';
+import { stated } from '../../support/stated.ts';
 
 const read = (text: string): string[] => tokenize({ text, where: 'test' }).map((token) => token.text);
 

@@ -1,11 +1,11 @@
 /** A method in code never runs with a parameter for which it is not defined. */
 import { describe, expect, it } from 'vitest';
-import { DefinitionError } from '../../../src/common/errors.js';
-import * as methods from '../../../src/methods.js';
-import type { Method } from '../../../src/model/definitions/method.js';
-import { method } from '../../../src/model/simulation/define/defineMethod.js';
-import { stated, type TestText } from '../../support/stated.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { DefinitionError } from '../../../src/common/errors.ts';
+import * as methods from '../../../src/methods.ts';
+import type { Method } from '../../../src/model/definitions/method.ts';
+import { method } from '../../../src/model/simulation/define/defineMethod.ts';
+import { stated, type TestText } from '../../support/stated.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const backtracking = (where: string[], more: TestText = {}) =>
   stated({

@@ -1,7 +1,7 @@
 /** Tests how the standing of a claim is declared and reported. */
 import { expect, it } from 'vitest';
-import { statement } from '../../../src/api/show.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { statement } from '../../../src/api/show.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const SPEC = { assumes: ['smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= Delta' } as const;
 

@@ -1,10 +1,10 @@
 /** Every line search ends. */
 import { describe, expect, it } from 'vitest';
-import { backtracking, bracketing } from '../../../src/model/library/searchDirections.js';
-import { preciseField } from '../../../src/model/simulation/arithmetics.js';
-import { fieldSpace } from '../../../src/numerics/spaces/field.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import type { Field, Scalar, Vector } from '../../../src/numerics/spaces/space.js';
+import { backtracking, bracketing } from '../../../src/model/library/searchDirections.ts';
+import { preciseField } from '../../../src/model/simulation/arithmetics.ts';
+import { fieldSpace } from '../../../src/numerics/spaces/field.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import type { Field, Scalar, Vector } from '../../../src/numerics/spaces/space.ts';
 
 const vectorOf = (A: Field, value: number) => [A.of(value)] as unknown as Vector;
 

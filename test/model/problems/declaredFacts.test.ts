@@ -1,8 +1,8 @@
 /** Tests how the facts of an instance follow from the declaration of its scenario. */
 
 import { expect, it, vi } from 'vitest';
-import { mixingMatrix, record } from '../../../src/functions.js';
-import { network, scenario } from '../../../src/model/problems/scenario.js';
+import { mixingMatrix, record } from '../../../src/functions.ts';
+import { network, scenario } from '../../../src/model/problems/scenario.ts';
 
 const build = (satisfies: unknown, fields: object) =>
   scenario({

@@ -1,11 +1,11 @@
 /** Tests that the fields of scenarios are validated by their domains, and not by the ranges that tests draw from. */
 import { expect, it } from 'vitest';
-import { complete } from '../../../scenarios/networks/complete.js';
-import { path } from '../../../scenarios/networks/path.js';
-import { ring } from '../../../scenarios/networks/ring.js';
-import { star } from '../../../scenarios/networks/star.js';
-import { torus } from '../../../scenarios/networks/torus.js';
-import type { Network } from '../../../src/model/problems/problem.js';
+import { complete } from '../../../scenarios/networks/complete.ts';
+import { path } from '../../../scenarios/networks/path.ts';
+import { ring } from '../../../scenarios/networks/ring.ts';
+import { star } from '../../../scenarios/networks/star.ts';
+import { torus } from '../../../scenarios/networks/torus.ts';
+import type { Network } from '../../../src/model/problems/problem.ts';
 
 it.each([
   ['complete graph', complete({ nodes: 64, self: 0.5 }), 0.5 - 0.5 / 63],

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { ERRORS, type ErrorKind, errorDirection } from '../../../src/model/problems/errorDirection.js';
-import { stream } from '../../../src/numerics/random.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import type { Scalar } from '../../../src/numerics/spaces/space.js';
-import { expectClose } from '../../support/expectClose.js';
+import { ERRORS, type ErrorKind, errorDirection } from '../../../src/model/problems/errorDirection.ts';
+import { stream } from '../../../src/numerics/random.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import type { Scalar } from '../../../src/numerics/spaces/space.ts';
+import { expectClose } from '../../support/expectClose.ts';
 
 /** Thousandths, whose squares don't underflow. */
 const coordinate = fc.integer({ min: -1e9, max: 1e9 }).map((i) => i / 1000);

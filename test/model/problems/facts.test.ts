@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { closure, closureOfNames, implication } from '../../../src/model/problems/facts.js';
+import { closure, closureOfNames, implication } from '../../../src/model/problems/facts.ts';
 
 const rules = [
   implication(['strongly-convex'], 'pl', ([mu]) => [mu]),

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { InstanceError } from '../../../src/common/errors.js';
-import { edgeCaseNear } from '../../../src/model/problems/edgeCases.js';
+import { InstanceError } from '../../../src/common/errors.ts';
+import { edgeCaseNear } from '../../../src/model/problems/edgeCases.ts';
 import {
   choice,
   integer,
@@ -11,8 +11,8 @@ import {
   record,
   sample,
   table,
-} from '../../../src/model/problems/generators.js';
-import { stream } from '../../../src/numerics/random.js';
+} from '../../../src/model/problems/generators.ts';
+import { stream } from '../../../src/numerics/random.ts';
 
 const shape = record(
   {

@@ -1,38 +1,38 @@
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import { lasso } from '../../../scenarios/convex/lasso.js';
-import { squareOnSimplex } from '../../../scenarios/convex/square-on-simplex.js';
-import { distanceToMatrix } from '../../../scenarios/matrices/distance-to-matrix.js';
-import { matrixFactorization } from '../../../scenarios/non-convex/matrix-factorization.js';
-import { linearOnBox } from '../../../scenarios/online/linear-on-box.js';
-import { rotation } from '../../../scenarios/operators/nonexpansive-maps.js';
-import { cubicBowl } from '../../../scenarios/second-order/cubic-bowl.js';
-import { rotatedQuadratic } from '../../../scenarios/strongly-convex/rotated-quadratic.js';
-import { separableLasso } from '../../../scenarios/strongly-convex/separable-lasso.js';
-import { absoluteQuadratic } from '../../../scenarios/weakly-convex/absolute-quadratic.js';
-import { dimension, scaleOf } from '../../../src/language/ir/dimension.js';
-import type { Method } from '../../../src/model/definitions/method.js';
-import { cubicNewton } from '../../../src/model/library/methods/cubicNewton.js';
-import { steepestDirection } from '../../../src/model/library/methods/directions.js';
+import { lasso } from '../../../scenarios/convex/lasso.ts';
+import { squareOnSimplex } from '../../../scenarios/convex/square-on-simplex.ts';
+import { distanceToMatrix } from '../../../scenarios/matrices/distance-to-matrix.ts';
+import { matrixFactorization } from '../../../scenarios/non-convex/matrix-factorization.ts';
+import { linearOnBox } from '../../../scenarios/online/linear-on-box.ts';
+import { rotation } from '../../../scenarios/operators/nonexpansive-maps.ts';
+import { cubicBowl } from '../../../scenarios/second-order/cubic-bowl.ts';
+import { rotatedQuadratic } from '../../../scenarios/strongly-convex/rotated-quadratic.ts';
+import { separableLasso } from '../../../scenarios/strongly-convex/separable-lasso.ts';
+import { absoluteQuadratic } from '../../../scenarios/weakly-convex/absolute-quadratic.ts';
+import { dimension, scaleOf } from '../../../src/language/ir/dimension.ts';
+import type { Method } from '../../../src/model/definitions/method.ts';
+import { cubicNewton } from '../../../src/model/library/methods/cubicNewton.ts';
+import { steepestDirection } from '../../../src/model/library/methods/directions.ts';
 import {
   frankWolfe,
   newton,
   proximalGradient,
   proximalPoint,
-} from '../../../src/model/library/methods/gradientSteps.js';
-import { conjugateGradient } from '../../../src/model/library/methods/momentum.js';
-import { muon } from '../../../src/model/library/methods/muon.js';
-import { onlineGradientDescent } from '../../../src/model/library/methods/online.js';
-import { douglasRachford, krasnoselskiiMann } from '../../../src/model/library/methods/operators.js';
-import { sample } from '../../../src/model/problems/generators.js';
-import type { defineProvidedOracle } from '../../../src/model/problems/oracleDefinition.js';
-import type { Problem, Proximal } from '../../../src/model/problems/problem.js';
-import type { PartKinds } from '../../../src/model/problems/problemPart.js';
-import type { Scenario } from '../../../src/model/problems/scenario.js';
-import { transformedProblem } from '../../../src/model/problems/transformedProblem.js';
-import { interpretField } from '../../../src/model/simulation/setup/interpret.js';
-import { precise } from '../../../src/numerics/arithmetic.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import type { Field } from '../../../src/numerics/spaces/space.js';
+} from '../../../src/model/library/methods/gradientSteps.ts';
+import { conjugateGradient } from '../../../src/model/library/methods/momentum.ts';
+import { muon } from '../../../src/model/library/methods/muon.ts';
+import { onlineGradientDescent } from '../../../src/model/library/methods/online.ts';
+import { douglasRachford, krasnoselskiiMann } from '../../../src/model/library/methods/operators.ts';
+import { sample } from '../../../src/model/problems/generators.ts';
+import type { defineProvidedOracle } from '../../../src/model/problems/oracleDefinition.ts';
+import type { Problem, Proximal } from '../../../src/model/problems/problem.ts';
+import type { PartKinds } from '../../../src/model/problems/problemPart.ts';
+import type { Scenario } from '../../../src/model/problems/scenario.ts';
+import { transformedProblem } from '../../../src/model/problems/transformedProblem.ts';
+import { interpretField } from '../../../src/model/simulation/setup/interpret.ts';
+import { precise } from '../../../src/numerics/arithmetic.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import type { Field } from '../../../src/numerics/spaces/space.ts';
 
 /** Weight decay is not invariant under translation, so it is switched off. */
 const STEPS: Record<string, [number, string]> = { eta: [0.3, 'X'], beta: [0.9, '1'], lambda: [0, '1/X'] };

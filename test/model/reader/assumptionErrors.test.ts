@@ -1,6 +1,6 @@
 /** Tests that an error in an assumption names its field, and quotes what the user wrote. */
 import { expect, it } from 'vitest';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 it('names the claim that has a malformed assumption', () => {
   const read = () =>

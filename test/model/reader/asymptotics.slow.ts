@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { isotropicQuadratic } from '../../../scenarios/index.js';
-import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { expectClose } from '../../support/expectClose.js';
+import { isotropicQuadratic } from '../../../scenarios/index.ts';
+import { check } from '../../../src/api/check.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { expectClose } from '../../support/expectClose.ts';
 
 const ball = ['v+ = beta*v - eta*∇f(x)', 'x+ = x + v+'] as const;
 const isotropic = {

@@ -1,25 +1,25 @@
 /** Runs the update rules of the handbook both as compiled rules and as systems of indexed equations. */
 
 import { expect, it } from 'vitest';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { soleSymbol } from '../../../src/language/ir/formula.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { textsOf } from '../../../src/model/problems/assumption.js';
-import { parseReading } from '../../../src/model/reader/parts/parseReading.js';
-import { specOf } from '../../../src/model/reader/theorem.js';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { soleSymbol } from '../../../src/language/ir/formula.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { textsOf } from '../../../src/model/problems/assumption.ts';
+import { parseReading } from '../../../src/model/reader/parts/parseReading.ts';
+import { specOf } from '../../../src/model/reader/theorem.ts';
 import {
   AttemptsExhausted,
   drawTestCase,
   type ScenarioCombination,
-} from '../../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { prepare } from '../../../src/model/simulation/run/prepareRuns.js';
-import type { TestCase } from '../../../src/model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import type { Stream, Streams } from '../../../src/numerics/random.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { library } from '../../support/library.js';
-import { stated } from '../../support/stated.js';
+} from '../../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { prepare } from '../../../src/model/simulation/run/prepareRuns.ts';
+import type { TestCase } from '../../../src/model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import type { Stream, Streams } from '../../../src/numerics/random.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { library } from '../../support/library.ts';
+import { stated } from '../../support/stated.ts';
 
 /** The evaluators name their streams differently, so every draw gives the same number. */
 const constant: Stream = { index: (n) => n - 1, sign: () => 1, uniform: () => 0.3, normal: () => 0.7 };

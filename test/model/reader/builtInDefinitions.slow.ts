@@ -3,10 +3,10 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { assumptions } from '../../../src/model/library/assumptions.js';
-import { signature } from '../../../src/model/problems/assumption.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { SPELLINGS } from '../../support/spellings.js';
+import { assumptions } from '../../../src/model/library/assumptions.ts';
+import { signature } from '../../../src/model/problems/assumption.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { SPELLINGS } from '../../support/spellings.ts';
 
 /** Each method has the oracles of the definitions that match its pattern. */
 const SETTINGS = [

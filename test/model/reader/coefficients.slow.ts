@@ -1,10 +1,10 @@
 /** Tests the coefficients that are computed before a run: sums, products, and recurrences from the horizon. */
 
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { check, theorem, worstCase } from '../../../src/index.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { stated } from '../../support/stated.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { check, theorem, worstCase } from '../../../src/index.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { stated } from '../../support/stated.ts';
 
 const assumes = ['convex', 'smooth(L)'] as const;
 const DESCENT = 'x_{k+1} = x_k - h_k*∇f(x_k)/L';

@@ -1,9 +1,9 @@
 /** Checks a true statement and a false variant for each form of commonForms.test.ts. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { stated, type TestText } from '../../support/stated.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { check } from '../../../src/api/check.ts';
+import { stated, type TestText } from '../../support/stated.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const STEP = 'x_{k+1} = x_k - ∇f(x_k)/L';
 const TWO_STEPS = 'y_{k,0} = x_k; y_{k,j+1} = y_{k,j} - ∇f(y_{k,j})/L; x_{k+1} = y_{k,2}';

@@ -3,9 +3,9 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { check } from '../../../src/api/check.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const tex = String.raw;
 const STEP = 'x_{k+1} = x_k - ∇f(x_k)/L';

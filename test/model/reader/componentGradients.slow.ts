@@ -1,9 +1,9 @@
 /** Tests the stochastic gradient ∇f_i(x; ξ) of a component: how it is read, simulated and proved. */
 
 import { expect, it } from 'vitest';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const tex = String.raw;
 const SUM = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each'];

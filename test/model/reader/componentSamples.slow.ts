@@ -1,10 +1,10 @@
 /** Checks and proves theorems about the stochastic gradient of a component. */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { prove } from '../../../src/api/prove.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { check } from '../../../src/api/check.ts';
+import { prove } from '../../../src/api/prove.ts';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const SUM = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each'];
 const VARIANCE = 'E[|∇f_i(x; ξ) - ∇f_i(x)|^2] <= s';

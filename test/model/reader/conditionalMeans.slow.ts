@@ -4,15 +4,15 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { compile } from '../../../src/language/ir/formula.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { prepare } from '../../../src/model/simulation/run/prepareRuns.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { compile } from '../../../src/language/ir/formula.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { prepare } from '../../../src/model/simulation/run/prepareRuns.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const SGD = {
   assumes: ['smooth(L)', 'unbiased', 'bounded-variance(s)'],

@@ -1,13 +1,13 @@
 /** Tests the coordinates of a gradient in claims and in assumptions. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { on } from '../../../src/define.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { quadratic } from '../../../src/scenarios.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
+import { check } from '../../../src/api/check.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { on } from '../../../src/define.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { quadratic } from '../../../src/scenarios.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
 
 describe('the history of a coordinate', () => {
   /** The gradients g_1, g_2 and g_3 are (16, -8), (12, -4) and (9, -2). */

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { formulaText } from '../../../src/language/print/formula.js';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import { parseDefinitions } from '../../../src/model/reader/methodLines/trees.js';
-import { OwnFunction } from '../../../src/model/reader/subjects/customFunction.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { expectClose } from '../../support/expectClose.js';
+import { check } from '../../../src/api/check.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import { parseDefinitions } from '../../../src/model/reader/methodLines/trees.ts';
+import { OwnFunction } from '../../../src/model/reader/subjects/customFunction.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { expectClose } from '../../support/expectClose.ts';
 
 const step = 'x+ = x - eta*∇f(x)';
 const parabola = {

@@ -1,9 +1,9 @@
 /** Runs a whole check of a theorem about data. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const norms = {
   parameters: { d: '1..5', x: '[-2, 2]^d' },

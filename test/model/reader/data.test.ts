@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const norms = {
   parameters: { d: '1..5', x: '[-2, 2]^d' },

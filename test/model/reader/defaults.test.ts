@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { readingToJson } from '../../../src/api/theoremJson.js';
-import { DEFAULTS, type DefaultId } from '../../../src/model/reader/fields/defaults.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { readingLines } from '../../../src/output/format/reading.js';
+import { readingToJson } from '../../../src/api/theoremJson.ts';
+import { DEFAULTS, type DefaultId } from '../../../src/model/reader/fields/defaults.ts';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { readingLines } from '../../../src/output/format/reading.ts';
 
 const BASE = { method: 'x+ = x - ∇f(x)/L', assumes: ['smooth(L)'], claim: 'f(x) <= f(x_0)' };
 const PROJECTED = 'x+ = proj(x - ∇f(x)/L)';

@@ -1,8 +1,8 @@
 /** Tests that a condition is recognized in any arrangement, and that a near miss is not. */
 
 import { expect, it } from 'vitest';
-import { describeProperty } from '../../../src/model/reader/assumptions/assumptions.js';
-import { definedProperty } from '../../../src/model/reader/assumptions/namedAssumptions.js';
+import { describeProperty } from '../../../src/model/reader/assumptions/assumptions.ts';
+import { definedProperty } from '../../../src/model/reader/assumptions/namedAssumptions.ts';
 
 it.each([
   ['|∇f(x) - ∇f(y)|/|x - y| <= 1/b', 'smooth(1/b)'],

@@ -1,17 +1,17 @@
 /** Compares the moments of each distribution with their closed forms. */
 
 import { describe, expect, it } from 'vitest';
-import { FormulaError } from '../../../src/common/errors.js';
-import { compile } from '../../../src/language/ir/formula.js';
-import { preciseField } from '../../../src/model/simulation/arithmetics.js';
-import { comparisonRecords } from '../../../src/model/simulation/compare/comparisonRecords.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { prepare } from '../../../src/model/simulation/run/prepareRuns.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import { formulasIn, tableRows } from '../../docs/pages.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { stated } from '../../support/stated.js';
+import { FormulaError } from '../../../src/common/errors.ts';
+import { compile } from '../../../src/language/ir/formula.ts';
+import { preciseField } from '../../../src/model/simulation/arithmetics.ts';
+import { comparisonRecords } from '../../../src/model/simulation/compare/comparisonRecords.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { prepare } from '../../../src/model/simulation/run/prepareRuns.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import { formulasIn, tableRows } from '../../docs/pages.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { stated } from '../../support/stated.ts';
 
 const parameters = { n: '4..4', b: '2..2', p: '[0, 1]' };
 const testCase = (p = 0.3) => ({ instance: { own: { n: 4, b: 2 } }, parameters: { p } });

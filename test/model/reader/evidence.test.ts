@@ -1,7 +1,7 @@
 /** Tests how the field `tightness` becomes mutants. */
 import { expect, it } from 'vitest';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const SETTING = { parameters: { a: '[0, 1]' } };
 const claim = 'a^2 <= a';

@@ -1,13 +1,13 @@
 /** Tests the examples that `boundlab new`, the page and the guide share. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { newFile } from '../../../src/api/newFile.js';
-import { resolveJson } from '../../../src/api/theoremJson.js';
-import { EXAMPLES } from '../../../src/model/reader/fields/examples.js';
-import { headline } from '../../../src/output/format/explain.js';
-import { boundlab, emptyFolder, writeText } from '../../cli/boundlab.js';
-import { read } from '../../docs/pages.js';
+import { check } from '../../../src/api/check.ts';
+import { newFile } from '../../../src/api/newFile.ts';
+import { resolveJson } from '../../../src/api/theoremJson.ts';
+import { EXAMPLES } from '../../../src/model/reader/fields/examples.ts';
+import { headline } from '../../../src/output/format/explain.ts';
+import { boundlab, emptyFolder, writeText } from '../../cli/boundlab.ts';
+import { read } from '../../docs/pages.ts';
 
 const host = { readTemplate: () => '', exists: () => false };
 

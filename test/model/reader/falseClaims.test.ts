@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { formulaText } from '../../../src/language/print/formula.js';
-import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { formulaText } from '../../../src/language/print/formula.ts';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const text = {
   method: gradientDescent,

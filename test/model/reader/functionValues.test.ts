@@ -1,13 +1,13 @@
 import { all, create } from 'mathjs/number';
 import { describe, expect, it } from 'vitest';
-import type { Problem } from '../../../src/model/problems/problem.js';
-import { parseDefinitions } from '../../../src/model/reader/methodLines/trees.js';
-import { OwnFunction } from '../../../src/model/reader/subjects/customFunction.js';
-import { precise } from '../../../src/numerics/arithmetic.js';
-import { plainKernels } from '../../../src/numerics/kernels.js';
-import type { Field } from '../../../src/numerics/spaces/space.js';
-import { expectClose } from '../../support/expectClose.js';
-import { expectAgreement } from '../problems/functions/expectAgreement.js';
+import type { Problem } from '../../../src/model/problems/problem.ts';
+import { parseDefinitions } from '../../../src/model/reader/methodLines/trees.ts';
+import { OwnFunction } from '../../../src/model/reader/subjects/customFunction.ts';
+import { precise } from '../../../src/numerics/arithmetic.ts';
+import { plainKernels } from '../../../src/numerics/kernels.ts';
+import type { Field } from '../../../src/numerics/spaces/space.ts';
+import { expectClose } from '../../support/expectClose.ts';
+import { expectAgreement } from '../problems/functions/expectAgreement.ts';
 
 const math = create(all);
 

@@ -5,14 +5,14 @@
 // @module-tag release
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { allNodes, bareName, type Node } from '../../../src/language/syntax/ast.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { assumptions } from '../../../src/model/library/assumptions.js';
-import { parseRelations, sidesOf } from '../../../src/model/reader/formulas/relations.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { formulasIn, tableRows } from '../../docs/pages.js';
+import { check } from '../../../src/api/check.ts';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { allNodes, bareName, type Node } from '../../../src/language/syntax/ast.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { assumptions } from '../../../src/model/library/assumptions.ts';
+import { parseRelations, sidesOf } from '../../../src/model/reader/formulas/relations.ts';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { formulasIn, tableRows } from '../../docs/pages.ts';
 
 const rowsUnder = tableRows('docs/reference/notation.md');
 const SGD = 'x_{t+1} = x_t - g_t; t >= 0';

@@ -1,8 +1,8 @@
 /** Tests that a default gives no initial value that a theorem mentions, in update rules and in systems. */
 
 import { describe, expect, it } from 'vitest';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
 
 const TWO_RUNS = 'x_{k+1} = x_k - ∇f(x_k)/L; y_{k+1} = y_k - ∇f(y_k)/L';
 const HEAVY_BALL = 'x_{k+1} = x_k - ∇f(x_k)/L + (x_k - x_{k-1})/2';

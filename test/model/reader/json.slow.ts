@@ -1,7 +1,7 @@
 /** Tests that an empty field never changes the meaning of a theorem in JSON. */
 
 import { describe, expect, it } from 'vitest';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
 
 const DESCENT = { assumes: ['convex'], method: 'x+ = x - ∇f(x)/L', claim: 'gap <= L*D^2/(4*k + 2)' };
 

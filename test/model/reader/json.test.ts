@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { withFixedSymbols } from '../../../src/api/theoremJson.js';
-import { checkDimensions } from '../../../src/engines/testing/dimensions/units.js';
-import { textsOf } from '../../../src/model/problems/assumption.js';
+import { withFixedSymbols } from '../../../src/api/theoremJson.ts';
+import { checkDimensions } from '../../../src/engines/testing/dimensions/units.ts';
+import { textsOf } from '../../../src/model/problems/assumption.ts';
 import {
   formatTheoremFile,
   statementToJson,
   type TheoremJson,
   theoremFromJson,
-} from '../../../src/model/reader/json.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
+} from '../../../src/model/reader/json.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
 
 const STEP = 'x+ = x - eta*∇f(x)';
 

@@ -1,7 +1,7 @@
 /** The letter μ implies strong convexity only if the statement gives it no other meaning. */
 
 import { expect, it } from 'vitest';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
 
 const defaultsOf = (method: string, assumes: string[], where: string[], claim: string): string =>
   theoremFromJson({ method, assumes, where, claim }).inferred.join();

@@ -1,11 +1,11 @@
 /** Changes the meaning of a hypothesis in one way at a time. The reading must change too, or the input be rejected. */
 
 import { expect, it } from 'vitest';
-import { BoundlabError } from '../../../src/common/errors.js';
-import type { Node, QuantifierNode, SetNode } from '../../../src/language/syntax/ast.js';
-import { assumptions } from '../../../src/model/library/assumptions.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import type { Node, QuantifierNode, SetNode } from '../../../src/language/syntax/ast.ts';
+import { assumptions } from '../../../src/model/library/assumptions.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
 
 function readingOf(fields: object): string | undefined {
   try {

@@ -1,11 +1,11 @@
 /** Gives every built-in method by its name, with values for its parameters, and runs it. */
 
 import { expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { parseExpression } from '../../../src/language/syntax/parser.js';
-import { symbolsIn } from '../../../src/model/reader/formulas/scalars.js';
-import { BUILTIN_METHODS, theoremFromJson } from '../../../src/model/reader/json.js';
-import { oneIn } from '../../support/tiers.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { parseExpression } from '../../../src/language/syntax/parser.ts';
+import { symbolsIn } from '../../../src/model/reader/formulas/scalars.ts';
+import { BUILTIN_METHODS, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 const STOCHASTIC = ['strongly-convex(mu)', 'smooth(L)', 'unbiased', 'bounded-variance(sigma2)'];
 const COMPONENTS = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each'];

@@ -1,12 +1,12 @@
 /** Tests that no definition of the library is recognized after one of its tokens has changed. */
 
 import { expect, it } from 'vitest';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { assumptions } from '../../../src/model/library/assumptions.js';
-import { isCondition } from '../../../src/model/problems/assumption.js';
-import { namedAssumption } from '../../../src/model/reader/assumptions/namedAssumptions.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { assumptions } from '../../../src/model/library/assumptions.ts';
+import { isCondition } from '../../../src/model/problems/assumption.ts';
+import { namedAssumption } from '../../../src/model/reader/assumptions/namedAssumptions.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
 
 const REPLACEMENTS: Readonly<Record<string, readonly string[]>> = {
   x: ['x0', 'x*', 'y'],

@@ -1,9 +1,9 @@
 /** Tests that oracle calls select the scenarios, and that the letter of an operator does not change a statement. */
 
 import { expect, it } from 'vitest';
-import { textsOf } from '../../../src/model/problems/assumption.js';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { textsOf } from '../../../src/model/problems/assumption.ts';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const define = (method: string, assumes: string[], claim: string, where: string[] = []) =>
   theoremFromJson({ method, assumes, claim, where });

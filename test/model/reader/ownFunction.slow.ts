@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const about = (f: string, assumes: string[], fields: object = {}) =>
   theorem({

@@ -1,9 +1,9 @@
 /** Tests that the notation of papers is read, or is refused with a correction after which it is read. */
 
 import { expect, it } from 'vitest';
-import type { BoundlabError } from '../../../src/common/errors.js';
-import { applySuggestion } from '../../../src/model/reader/suggest.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import type { BoundlabError } from '../../../src/common/errors.ts';
+import { applySuggestion } from '../../../src/model/reader/suggest.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const tex = String.raw;
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { ruleOf } from '../../../src/model/definitions/parameterRules.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { ruleOf } from '../../../src/model/definitions/parameterRules.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 describe('the range of a parameter', () => {
   it.each(['[2, 1]', '(1, 1]', '5..3', '(0, -1]'])('is refused where %s is empty', (text) => {

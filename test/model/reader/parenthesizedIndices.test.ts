@@ -1,7 +1,7 @@
 /** A parenthesis after a sequence is its index or is refused. It is a factor only if it cannot be an index. */
 
 import { describe, expect, it } from 'vitest';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
 
 const CONVEX = ['convex', 'L-smooth'];
 const read = (method: string, claim: string, where: string[] = [], assumes = CONVEX) =>

@@ -1,8 +1,8 @@
 /** `prox(eta*f, x)` is the step on f alone, and the step on the sum is written with the sum. */
 
 import { expect, it } from 'vitest';
-import { theoremFromJson } from '../../../src/model/reader/json.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { theoremFromJson } from '../../../src/model/reader/json.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 // Taylor, Hendrickx and Glineur (2017), Theorem 4.1.
 const RATE = 'f(x) + h(x) - f(x*) - h(x*) <= D^2/(4*eta*k) when k >= 1';

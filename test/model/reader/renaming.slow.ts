@@ -3,9 +3,9 @@
  */
 
 import { expect, it } from 'vitest';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
 
 const tex = String.raw;
 const STEP = 'x_{k+1} = x_k - ∇f(x_k)/M';

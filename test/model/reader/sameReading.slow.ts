@@ -1,11 +1,11 @@
 /** Tests that each statement of the handbook is read as the original, or is refused, in each of the three spellings. */
 
 import { describe, expect, it } from 'vitest';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { theorems } from '../../../theorems/index.js';
-import { partsOf, readBack } from '../../support/roundTrip.js';
-import { SPELLINGS } from '../../support/spellings.js';
-import { oneIn } from '../../support/tiers.js';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { theorems } from '../../../theorems/index.ts';
+import { partsOf, readBack } from '../../support/roundTrip.ts';
+import { SPELLINGS } from '../../support/spellings.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 /** A reading repeats some formulas as they were written, such as an assumption in a plain statement. */
 const inPlainSigns = (part: string): string => part.replaceAll('≤', '<=');

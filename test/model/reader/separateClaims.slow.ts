@@ -2,10 +2,10 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { replay } from '../../../src/api/replay.js';
-import { searchRound } from '../../../src/api/search.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { replay } from '../../../src/api/replay.ts';
+import { searchRound } from '../../../src/api/search.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const CLAIMS = {
   descent: { claim: 'f(x_{k+1}) <= f(x_k)' },

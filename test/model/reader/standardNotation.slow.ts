@@ -1,9 +1,9 @@
 /** Tests the notation of probability, operators and second derivatives, and the constants of components. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
+import { check } from '../../../src/api/check.ts';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
 
 const tex = String.raw;
 

@@ -2,12 +2,12 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { oneIn } from '../../support/tiers.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { check } from '../../../src/api/check.ts';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { oneIn } from '../../support/tiers.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 interface Statement extends TheoremJson {
   readonly topic: string;

@@ -3,12 +3,12 @@
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { describeSuggestion } from '../../../src/common/edits.js';
-import { BoundlabError, FormulaError, formatError } from '../../../src/common/errors.js';
-import { fail, replacing, wholeSpan } from '../../../src/language/syntax/source.js';
-import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.js';
-import { applySuggestion, verifiedSuggestions } from '../../../src/model/reader/suggest.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { describeSuggestion } from '../../../src/common/edits.ts';
+import { BoundlabError, FormulaError, formatError } from '../../../src/common/errors.ts';
+import { fail, replacing, wholeSpan } from '../../../src/language/syntax/source.ts';
+import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.ts';
+import { applySuggestion, verifiedSuggestions } from '../../../src/model/reader/suggest.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 type Spec = TheoremSpec<Rules>;
 

@@ -1,9 +1,9 @@
 /** Tests that `where` restricts the symbols of the problem, and never declares others of the same name. */
 import { expect, it } from 'vitest';
-import { hasFreeSize } from '../../../src/api/experiments/realDataOfExperiment.js';
-import { meetEquations } from '../../../src/model/simulation/cases/meetEquations.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { hasFreeSize } from '../../../src/api/experiments/realDataOfExperiment.ts';
+import { meetEquations } from '../../../src/model/simulation/cases/meetEquations.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const define = (fields: TestText) =>
   stated({

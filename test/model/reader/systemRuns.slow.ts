@@ -1,23 +1,23 @@
 /** Tests that a system of indexed equations runs, and is tested and measured, as any other method is. */
 
 import { describe, expect, it } from 'vitest';
-import { quadratic } from '../../../scenarios/strongly-convex/quadratic.js';
-import { check } from '../../../src/api/check.js';
-import { CostMeter } from '../../../src/engines/reproduce/experiment/cost.js';
-import { method as defineMethod, on, Problem, run } from '../../../src/index.js';
-import { soleSymbol } from '../../../src/language/ir/formula.js';
-import type { Method } from '../../../src/model/definitions/method.js';
-import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { Members } from '../../../src/model/simulation/dense/members.js';
-import { prepare } from '../../../src/model/simulation/run/prepareRuns.js';
-import { buildSetup } from '../../../src/model/simulation/setup/buildSetup.js';
-import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { evidenceRows } from '../../../src/output/format/evidence.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { stated, type TestText } from '../../support/stated.js';
+import { quadratic } from '../../../scenarios/strongly-convex/quadratic.ts';
+import { check } from '../../../src/api/check.ts';
+import { CostMeter } from '../../../src/engines/reproduce/experiment/cost.ts';
+import { method as defineMethod, on, Problem, run } from '../../../src/index.ts';
+import { soleSymbol } from '../../../src/language/ir/formula.ts';
+import type { Method } from '../../../src/model/definitions/method.ts';
+import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { Members } from '../../../src/model/simulation/dense/members.ts';
+import { prepare } from '../../../src/model/simulation/run/prepareRuns.ts';
+import { buildSetup } from '../../../src/model/simulation/setup/buildSetup.ts';
+import type { TheoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { evidenceRows } from '../../../src/output/format/evidence.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { stated, type TestText } from '../../support/stated.ts';
 
 const CONVEX = ['convex', 'smooth(L)'];
 const NOISY = ['strongly-convex(mu)', 'smooth(L)', 'unbiased', 'bounded-variance(s)'];

@@ -4,18 +4,18 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { soleSymbol } from '../../../src/language/ir/formula.js';
-import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { prepare } from '../../../src/model/simulation/run/prepareRuns.js';
-import { buildSetup } from '../../../src/model/simulation/setup/buildSetup.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { formulasIn, tableRows } from '../../docs/pages.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { stated, type TestText } from '../../support/stated.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { soleSymbol } from '../../../src/language/ir/formula.ts';
+import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { prepare } from '../../../src/model/simulation/run/prepareRuns.ts';
+import { buildSetup } from '../../../src/model/simulation/setup/buildSetup.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { formulasIn, tableRows } from '../../docs/pages.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { stated, type TestText } from '../../support/stated.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const tex = String.raw;
 const SMOOTH = ['smooth(L)', 'minimizer'];

@@ -1,17 +1,17 @@
 /** Tests that `parameters` are the hypotheses of a theorem, and `testRanges` only what tests draw from. */
 import { describe, expect, test } from 'vitest';
-import { library } from '../../../src/api/handbook.js';
-import { checkClaim } from '../../../src/engines/proofs/prove.js';
-import { validateAblation } from '../../../src/engines/testing/audit/validateAblation.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import type { Rules } from '../../../src/model/reader/fields/theoremSpec.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { completeTestCase } from '../../../src/model/simulation/cases/userTestCase.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { statementOf } from '../../../src/model/simulation/text/statementData.js';
-import { statementMarkdown } from '../../../src/output/statement/markdown.js';
+import { library } from '../../../src/api/handbook.ts';
+import { checkClaim } from '../../../src/engines/proofs/prove.ts';
+import { validateAblation } from '../../../src/engines/testing/audit/validateAblation.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import type { Rules } from '../../../src/model/reader/fields/theoremSpec.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { completeTestCase } from '../../../src/model/simulation/cases/userTestCase.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { statementOf } from '../../../src/model/simulation/text/statementData.ts';
+import { statementMarkdown } from '../../../src/output/statement/markdown.ts';
 
 const descent = (parameters: Rules, testRanges?: Rules): Theorem =>
   theorem({

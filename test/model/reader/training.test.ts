@@ -1,9 +1,9 @@
 /** Tests how a claim about generalization is read, and which ones are refused. */
 import { expect, it } from 'vitest';
-import { stochasticGradientDescent } from '../../../src/methods.js';
-import { computation } from '../../../src/model/library/computations/computation.js';
-import { parseReading } from '../../../src/model/reader/parts/parseReading.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { stochasticGradientDescent } from '../../../src/methods.ts';
+import { computation } from '../../../src/model/library/computations/computation.ts';
+import { parseReading } from '../../../src/model/reader/parts/parseReading.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 const SGD = {
   assumes: ['smooth(L)@each'],

@@ -1,12 +1,12 @@
 /** A true theorem stays true with one more hypothesis, a renamed constant or a larger bound. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { BoundlabError } from '../../../src/common/errors.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.js';
-import { byTier } from '../../support/tiers.js';
-import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.js';
+import { check } from '../../../src/api/check.ts';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
+import { byTier } from '../../support/tiers.ts';
+import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 type Text = TheoremJson & { readonly claim: string; readonly where?: readonly string[] };
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { computation } from '../../../src/model/library/computations/computation.js';
-import { rows } from '../../../src/model/library/computations/vectors.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
+import { computation } from '../../../src/model/library/computations/computation.ts';
+import { rows } from '../../../src/model/library/computations/vectors.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
 
 const doubled = computation({
   instance: { x: '[1, 2]' },

@@ -4,14 +4,14 @@
  */
 
 import { expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { BoundlabError } from '../../../src/common/errors.js';
-import { WORK_PER_SECOND } from '../../../src/common/work.js';
-import { proveClaim } from '../../../src/engines/proofs/prove.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { byTier } from '../../support/tiers.js';
-import { ATOMS, CLAIMS, CLASSES, type Claim, failsOn, NUMERICAL_ATOMS, WITNESSES, type Witness } from './witnesses.js';
+import { check } from '../../../src/api/check.ts';
+import { BoundlabError } from '../../../src/common/errors.ts';
+import { WORK_PER_SECOND } from '../../../src/common/work.ts';
+import { proveClaim } from '../../../src/engines/proofs/prove.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { byTier } from '../../support/tiers.ts';
+import { ATOMS, CLAIMS, CLASSES, type Claim, failsOn, NUMERICAL_ATOMS, WITNESSES, type Witness } from './witnesses.ts';
 
 const SAMPLE_SIZE = byTier({ gate: 150, release: 500 });
 /** The limit is on counted work. It is enough for the true claims below. */

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { admissible } from '../../../src/model/simulation/cases/admissibility.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
-import { stated } from '../../support/stated.js';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { admissible } from '../../../src/model/simulation/cases/admissibility.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
+import { stated } from '../../support/stated.ts';
 
 const nothing = [
   [0, 0],

@@ -1,25 +1,25 @@
 /** Tests that every use case treats the definition of a parameter as a hypothesis. */
 
 import { describe, expect, it } from 'vitest';
-import { bestRate } from '../../../src/api/bestRate.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { InstanceError, UnsupportedError } from '../../../src/common/errors.js';
-import { readClaim } from '../../../src/engines/pep/query/readClaim.js';
-import { completed } from '../../../src/engines/pep/query/symbols.js';
-import { ask, bound, replay, worstCase } from '../../../src/index.js';
-import { evaluate } from '../../../src/language/ir/formula.js';
-import type { Expr } from '../../../src/language/ir/nodes.js';
-import { checkRule, ruleOf } from '../../../src/model/definitions/parameterRules.js';
-import { bindParameters, withDefaults } from '../../../src/model/simulation/cases/bindParameters.js';
-import { completeTestCase } from '../../../src/model/simulation/cases/userTestCase.js';
-import { buildSetup } from '../../../src/model/simulation/setup/buildSetup.js';
-import { hypothesesOf } from '../../../src/model/simulation/setup/hypotheses.js';
-import { scopeOf } from '../../../src/model/simulation/setup/symbolValues.js';
-import type { TestCase } from '../../../src/model/simulation/setup/testCase.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { library } from '../../support/library.js';
-import { series } from '../../support/series.js';
+import { bestRate } from '../../../src/api/bestRate.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { InstanceError, UnsupportedError } from '../../../src/common/errors.ts';
+import { readClaim } from '../../../src/engines/pep/query/readClaim.ts';
+import { completed } from '../../../src/engines/pep/query/symbols.ts';
+import { ask, bound, replay, worstCase } from '../../../src/index.ts';
+import { evaluate } from '../../../src/language/ir/formula.ts';
+import type { Expr } from '../../../src/language/ir/nodes.ts';
+import { checkRule, ruleOf } from '../../../src/model/definitions/parameterRules.ts';
+import { bindParameters, withDefaults } from '../../../src/model/simulation/cases/bindParameters.ts';
+import { completeTestCase } from '../../../src/model/simulation/cases/userTestCase.ts';
+import { buildSetup } from '../../../src/model/simulation/setup/buildSetup.ts';
+import { hypothesesOf } from '../../../src/model/simulation/setup/hypotheses.ts';
+import { scopeOf } from '../../../src/model/simulation/setup/symbolValues.ts';
+import type { TestCase } from '../../../src/model/simulation/setup/testCase.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { library } from '../../support/library.ts';
+import { series } from '../../support/series.ts';
 
 type Values = Readonly<Record<string, number>>;
 

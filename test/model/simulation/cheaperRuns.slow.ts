@@ -1,16 +1,16 @@
 /** Tests that the shortcuts of float64 runs save work without changing their values. */
 
 import { expect, it } from 'vitest';
-import { workDone } from '../../../src/common/work.js';
-import { SearchObjective } from '../../../src/engines/testing/search/searchObjective.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { drawPool } from '../../../src/model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import type { TestCase } from '../../../src/model/simulation/setup/testCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { stream } from '../../../src/numerics/random.js';
-import { library } from '../../support/library.js';
+import { workDone } from '../../../src/common/work.ts';
+import { SearchObjective } from '../../../src/engines/testing/search/searchObjective.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { drawPool } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import type { TestCase } from '../../../src/model/simulation/setup/testCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { stream } from '../../../src/numerics/random.ts';
+import { library } from '../../support/library.ts';
 
 const EFFORT = effortOf({});
 const runnerOf = (underTest: TheoremUnderTest): TestRunner => new TestRunner(underTest, 1, EFFORT);

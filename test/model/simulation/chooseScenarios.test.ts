@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { checkWellFormed } from '../../../src/engines/testing/stages/validation.js';
-import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import type { AssumptionText } from '../../../src/model/reader/fields/theoremSpec.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { chooseCombinations } from '../../../src/model/simulation/cases/chooseScenarios.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { drawPool } from '../../../src/model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { factNames } from '../../../src/model/simulation/setup/registry.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../support/library.js';
+import { checkWellFormed } from '../../../src/engines/testing/stages/validation.ts';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import type { AssumptionText } from '../../../src/model/reader/fields/theoremSpec.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { chooseCombinations } from '../../../src/model/simulation/cases/chooseScenarios.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { drawPool } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { factNames } from '../../../src/model/simulation/setup/registry.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../support/library.ts';
 
 const underTest = theoremUnderTest(
   'test',

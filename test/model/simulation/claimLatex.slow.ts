@@ -2,9 +2,9 @@
 
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { Typesetter } from '../../../src/model/simulation/text/claimLatex.js';
-import { library } from '../../support/library.js';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { Typesetter } from '../../../src/model/simulation/text/claimLatex.ts';
+import { library } from '../../support/library.ts';
 
 const { theorems } = library;
 const claimLatex = (id: string, index = 0): string => new Typesetter(theorems[id]).claim(theorems[id].claims[index]);

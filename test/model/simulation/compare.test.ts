@@ -1,11 +1,11 @@
 /** The comparison of the two sides of a claim, as a table. See overflow.test.ts for runs that overflow. */
 
 import { describe, expect, it } from 'vitest';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import { type Claim, everyRun, type Relation } from '../../../src/model/definitions/claim.js';
-import { preciseField } from '../../../src/model/simulation/arithmetics.js';
-import { type Comparison, comparer } from '../../../src/model/simulation/compare/compare.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import { type Claim, everyRun, type Relation } from '../../../src/model/definitions/claim.ts';
+import { preciseField } from '../../../src/model/simulation/arithmetics.ts';
+import { type Comparison, comparer } from '../../../src/model/simulation/compare/compare.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
 
 interface Setting extends Partial<Pick<Claim, 'scale' | 'tolerance' | 'nonNegative'>> {
   readonly digits?: 60;

@@ -1,13 +1,13 @@
 /** Tests that measuring only the iterations in which a claim applies changes no comparison. */
 import { expect, it } from 'vitest';
-import { library } from '../../../src/api/handbook.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { applicableSteps, comparisonRecords } from '../../../src/model/simulation/compare/comparisonRecords.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../src/model/simulation/run/testRunner.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
+import { library } from '../../../src/api/handbook.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { drawTestCase } from '../../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { applicableSteps, comparisonRecords } from '../../../src/model/simulation/compare/comparisonRecords.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
 
 it.each([
   ['gap <= L*D^2/T when k = T', [20]],

@@ -1,15 +1,15 @@
 /** Tests the fast-check arbitrary of test cases. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { admissible } from '../../../src/model/simulation/cases/admissibility.js';
-import { chooseParameters, TestCaseArbitrary } from '../../../src/model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { check } from '../../support/checkByTests.js';
-import { library } from '../../support/library.js';
-import { runDetails } from '../../support/runDetails.js';
-import { stated } from '../../support/stated.js';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { admissible } from '../../../src/model/simulation/cases/admissibility.ts';
+import { chooseParameters, TestCaseArbitrary } from '../../../src/model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { check } from '../../support/checkByTests.ts';
+import { library } from '../../support/library.ts';
+import { runDetails } from '../../support/runDetails.ts';
+import { stated } from '../../support/stated.ts';
 
 const underTest = theoremUnderTest(
   'test/engines/data',

@@ -1,8 +1,8 @@
 /** A weak class is tested on its own hard cases, and the usual statements about it run as written. */
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { problems, property } from '../../../src/fast-check.js';
-import { check, explainVerdict, theorem, worstCase } from '../../../src/index.js';
+import { problems, property } from '../../../src/fast-check.ts';
+import { check, explainVerdict, theorem, worstCase } from '../../../src/index.ts';
 
 const quickly = (spec: object) => check(theorem({ title: 'mine', ...spec } as never), { quick: true });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { check, theorem } from '../../../src/index.js';
+import { check, theorem } from '../../../src/index.ts';
 
 const WRITTEN = '|∇f(x) - ∇f(y)| <= M*|x - y|^a';
 const stated = (assumes, claim, where = []) =>

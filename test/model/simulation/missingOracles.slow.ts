@@ -1,8 +1,8 @@
 /** Tests the verdict on a false claim whose conditional expectation is too costly to enumerate. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
+import { check } from '../../../src/api/check.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
 
 function verdictWith(batchSize: number, claim = 'E_k[|g_k|^2] <= 2*|E_k[g_k]|^2') {
   const withoutVariance = theorem({

@@ -1,8 +1,8 @@
 import { theorem } from 'boundlab';
 import { expect, it } from 'vitest';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import { comparer } from '../../../src/model/simulation/compare/compare.js';
-import { floatField as A } from '../../../src/numerics/spaces/float64.js';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import { comparer } from '../../../src/model/simulation/compare/compare.ts';
+import { floatField as A } from '../../../src/numerics/spaces/float64.ts';
 
 const [claim] = theorem({
   assumes: ['convex', 'minimizer'],

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { stochasticGradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { muon } from '../../../src/model/library/methods/muon.js';
-import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.js';
-import { stated } from '../../support/stated.js';
+import { stochasticGradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { muon } from '../../../src/model/library/methods/muon.ts';
+import { scenarioCombinations } from '../../../src/model/simulation/cases/scenarioCombinations.ts';
+import { stated } from '../../support/stated.ts';
 
 const settingsOf = (assumes: string[], method = stochasticGradientDescent) =>
   scenarioCombinations(stated({ assumes, method, parameters: { eta: '1/L' }, claim: 'gap <= L*D^2' }));

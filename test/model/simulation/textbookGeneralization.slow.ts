@@ -1,12 +1,12 @@
 /** Tests two statements on generalization as textbooks print them, and their false variants. */
 
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { check } from '../../../src/index.js';
-import { proximalOnLine } from '../../../src/model/simulation/setup/proximalOnLine.js';
-import { floatField as A } from '../../../src/numerics/spaces/float64.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { stated } from '../../support/stated.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { check } from '../../../src/index.ts';
+import { proximalOnLine } from '../../../src/model/simulation/setup/proximalOnLine.ts';
+import { floatField as A } from '../../../src/numerics/spaces/float64.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { stated } from '../../support/stated.ts';
 
 describe('regularized risk minimization', () => {
   const withBound = (bound: string) =>

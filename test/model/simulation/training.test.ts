@@ -1,11 +1,11 @@
 /** Compares the measures of generalization with an enumeration that shares no code with them. */
 import { expect, it } from 'vitest';
-import { cosines } from '../../../scenarios/index.js';
-import { on } from '../../../src/model/definitions/caseSpec.js';
-import { enumeratePaths } from '../../../src/model/simulation/enumerate.js';
-import { prepare } from '../../../src/model/simulation/run/prepareRuns.js';
-import { resolveDeclaredCase } from '../../../src/model/simulation/setup/declaredCase.js';
-import { stated } from '../../support/stated.js';
+import { cosines } from '../../../scenarios/index.ts';
+import { on } from '../../../src/model/definitions/caseSpec.ts';
+import { enumeratePaths } from '../../../src/model/simulation/enumerate.ts';
+import { prepare } from '../../../src/model/simulation/run/prepareRuns.ts';
+import { resolveDeclaredCase } from '../../../src/model/simulation/setup/declaredCase.ts';
+import { stated } from '../../support/stated.ts';
 
 const FREQUENCIES = [0.7, -1.9, 1.2];
 const START = 0.9;

@@ -1,7 +1,7 @@
 /** Tests the tuner on bounds whose minimizers are known. */
 import { expect, it } from 'vitest';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { fewestIterations, minimizeBound } from '../../../src/model/simulation/cases/tuneBound.js';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { fewestIterations, minimizeBound } from '../../../src/model/simulation/cases/tuneBound.ts';
 
 const rules = (range: string) =>
   theorem({

@@ -1,7 +1,7 @@
 /** Tests claims under an upper bound on the Hessian that has no lower bound. */
 
 import { expect, it } from 'vitest';
-import { check, theorem } from '../../../src/index.js';
+import { check, theorem } from '../../../src/index.ts';
 
 it.each([
   ['L', '|∇f(u) - ∇f(v)| <= L*|u - v|', 'violated'],

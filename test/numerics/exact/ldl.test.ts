@@ -3,7 +3,7 @@
 import * as fc from 'fast-check';
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
-import { indefiniteRow } from '../../../src/numerics/exact/ldl.js';
+import { indefiniteRow } from '../../../src/numerics/exact/ldl.ts';
 
 const entries = (rows: number, columns: number) =>
   fc.array(fc.array(fc.integer({ min: -9, max: 9 }), { minLength: columns, maxLength: columns }), {

@@ -17,7 +17,7 @@ import {
   toNumber,
   written,
   ZERO,
-} from '../../../src/numerics/exact/rational.js';
+} from '../../../src/numerics/exact/rational.ts';
 
 const double = fc.double({ noNaN: true, noDefaultInfinity: true });
 const rational = fc

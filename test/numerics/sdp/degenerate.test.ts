@@ -2,10 +2,10 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { prove } from '../../../src/engines/pep/certificate/prove.js';
-import type { Constraint } from '../../../src/numerics/sdp/sdp.js';
-import { solveSdp } from '../../../src/numerics/sdp/solve.js';
-import { atMost, equal, program, trace } from './programs.js';
+import { prove } from '../../../src/engines/pep/certificate/prove.ts';
+import type { Constraint } from '../../../src/numerics/sdp/sdp.ts';
+import { solveSdp } from '../../../src/numerics/sdp/solve.ts';
+import { atMost, equal, program, trace } from './programs.ts';
 
 /** Absolute, for values of unit size. */
 const GAP = 1e-8;

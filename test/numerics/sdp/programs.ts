@@ -1,6 +1,6 @@
 /** Builders of small SDPs for tests. */
 
-import type { Constraint, LinearForm, Sdp } from '../../../src/numerics/sdp/sdp.js';
+import type { Constraint, LinearForm, Sdp } from '../../../src/numerics/sdp/sdp.ts';
 
 type Entries = [i: number, j: number, value: number][];
 type Terms = [index: number, value: number][];

@@ -1,9 +1,9 @@
 /** Tests the SDP solver on programs with published values. */
 
 import { describe, expect, it } from 'vitest';
-import type { Sdp } from '../../../src/numerics/sdp/sdp.js';
-import { solveSdp } from '../../../src/numerics/sdp/solve.js';
-import { atMost, complete, cycle, equal, form, kneser, maxCut, program, theta, trace } from './programs.js';
+import type { Sdp } from '../../../src/numerics/sdp/sdp.ts';
+import { solveSdp } from '../../../src/numerics/sdp/solve.ts';
+import { atMost, complete, cycle, equal, form, kneser, maxCut, program, theta, trace } from './programs.ts';
 
 /** What the bracket has to close to, relative to the value. */
 const GAP = 1e-8;

@@ -2,11 +2,11 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { smallestEigenvalue } from '../../../src/numerics/sdp/compiled.js';
-import { slackOf } from '../../../src/numerics/sdp/slack.js';
-import { solveSdp } from '../../../src/numerics/sdp/solve.js';
-import { atMost, equal, program } from './programs.js';
-import { illPosedPrograms, knownPrograms, type SolvedProgram } from './randomPrograms.js';
+import { smallestEigenvalue } from '../../../src/numerics/sdp/compiled.ts';
+import { slackOf } from '../../../src/numerics/sdp/slack.ts';
+import { solveSdp } from '../../../src/numerics/sdp/solve.ts';
+import { atMost, equal, program } from './programs.ts';
+import { illPosedPrograms, knownPrograms, type SolvedProgram } from './randomPrograms.ts';
 
 /** The width of a closed bracket, relative to the value or to coefficients of size 1. */
 const GAP = 1e-8;

@@ -1,7 +1,7 @@
 /** Random SDPs whose optimal value is known by construction. */
 
 import * as fc from 'fast-check';
-import type { Constraint, LinearForm, Sdp } from '../../../src/numerics/sdp/sdp.js';
+import type { Constraint, LinearForm, Sdp } from '../../../src/numerics/sdp/sdp.ts';
 
 /** A program that was constructed from its optimal pair. */
 export interface SolvedProgram {

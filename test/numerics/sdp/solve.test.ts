@@ -2,9 +2,9 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { LinearForm, Sdp } from '../../../src/numerics/sdp/sdp.js';
-import { solveSdp } from '../../../src/numerics/sdp/solve.js';
-import { atMost, program, trace } from './programs.js';
+import type { LinearForm, Sdp } from '../../../src/numerics/sdp/sdp.ts';
+import { solveSdp } from '../../../src/numerics/sdp/solve.ts';
+import { atMost, program, trace } from './programs.ts';
 
 /** What the bracket has to close to, relative to the value. */
 const GAP = 1e-8;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { differentiating } from '../../../src/numerics/spaces/differentiating.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import type { Scalar } from '../../../src/numerics/spaces/space.js';
+import { differentiating } from '../../../src/numerics/spaces/differentiating.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import type { Scalar } from '../../../src/numerics/spaces/space.ts';
 
 const { field: A, jacobian } = differentiating(floatField);
 const at = [2, 3].map(floatField.of);

@@ -1,16 +1,16 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { Arena } from '../../../src/numerics/arena.js';
-import { fieldSpace } from '../../../src/numerics/spaces/field.js';
+import { Arena } from '../../../src/numerics/arena.ts';
+import { fieldSpace } from '../../../src/numerics/spaces/field.ts';
 import {
   type FloatVector,
   floatField,
   floatSpace,
   floatsOf,
   floatVectorFrom,
-} from '../../../src/numerics/spaces/float64.js';
-import type { Scalar, Space, Vector } from '../../../src/numerics/spaces/space.js';
-import { expectClose } from '../../support/expectClose.js';
+} from '../../../src/numerics/spaces/float64.ts';
+import type { Scalar, Space, Vector } from '../../../src/numerics/spaces/space.ts';
+import { expectClose } from '../../support/expectClose.ts';
 
 const coordinate = fc.double({ min: -10, max: 10, noNaN: true });
 const factor = fc.double({ min: -2, max: 2, noNaN: true }) as unknown as fc.Arbitrary<Scalar>;

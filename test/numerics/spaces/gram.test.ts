@@ -1,20 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { UnsupportedError } from '../../../src/common/errors.js';
-import type { Method } from '../../../src/model/definitions/method.js';
-import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.js';
-import { heavyBall, nesterov } from '../../../src/model/library/methods/momentum.js';
-import type { Oracle } from '../../../src/model/problems/oracle.js';
-import { seededStreams } from '../../../src/numerics/random.js';
-import { floatField, keptNumber } from '../../../src/numerics/spaces/float64.js';
-import type { CoordinateOperations, Scalar, Scalars, Space, Vector } from '../../../src/numerics/spaces/space.js';
-import { given } from '../../support/given.js';
+import { UnsupportedError } from '../../../src/common/errors.ts';
+import type { Method } from '../../../src/model/definitions/method.ts';
+import { gradientDescent } from '../../../src/model/library/methods/gradientSteps.ts';
+import { heavyBall, nesterov } from '../../../src/model/library/methods/momentum.ts';
+import type { Oracle } from '../../../src/model/problems/oracle.ts';
+import { seededStreams } from '../../../src/numerics/random.ts';
+import { floatField, keptNumber } from '../../../src/numerics/spaces/float64.ts';
+import type { CoordinateOperations, Scalar, Scalars, Space, Vector } from '../../../src/numerics/spaces/space.ts';
+import { given } from '../../support/given.ts';
 
 /**
  * A small model of the Gram space: a vector is a row of coefficients of (x0 - x*, g_0, g_1, ...), each gradient is a
  * new basis vector, and an inner product is an affine form. It shows that methods can run symbolically.
  */
 class Unknown {
-  constructor(readonly terms: ReadonlyMap<string, number>) {}
+  readonly terms: ReadonlyMap<string, number>;
+
+  constructor(terms: ReadonlyMap<string, number>) {
+    this.terms = terms;
+  }
 }
 const row = (x: Vector): number[] => x as unknown as number[];
 const known = (a: Scalar): number => {

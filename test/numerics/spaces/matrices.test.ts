@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { precise } from '../../../src/numerics/arithmetic.js';
-import { stream } from '../../../src/numerics/random.js';
-import { matrices } from '../../../src/numerics/spaces/matrices.js';
-import type { Field } from '../../../src/numerics/spaces/space.js';
-import { largestEigenvalue, realEigenvalues, smallestEigenvalue } from '../../../src/numerics/spectrum.js';
-import { expectClose } from '../../support/expectClose.js';
+import { precise } from '../../../src/numerics/arithmetic.ts';
+import { stream } from '../../../src/numerics/random.ts';
+import { matrices } from '../../../src/numerics/spaces/matrices.ts';
+import type { Field } from '../../../src/numerics/spaces/space.ts';
+import { largestEigenvalue, realEigenvalues, smallestEigenvalue } from '../../../src/numerics/spectrum.ts';
+import { expectClose } from '../../support/expectClose.ts';
 
 describe('matrices', () => {
   const A = precise as unknown as Field;

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { precise } from '../../../src/numerics/arithmetic.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
-import { matrices, type SquareMatrix } from '../../../src/numerics/spaces/matrices.js';
-import { polarFactor, singularDecomposition, symmetricPower } from '../../../src/numerics/spaces/singularValues.js';
-import type { Field } from '../../../src/numerics/spaces/space.js';
+import { precise } from '../../../src/numerics/arithmetic.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
+import { matrices, type SquareMatrix } from '../../../src/numerics/spaces/matrices.ts';
+import { polarFactor, singularDecomposition, symmetricPower } from '../../../src/numerics/spaces/singularValues.ts';
+import type { Field } from '../../../src/numerics/spaces/space.ts';
 
 const fields = [
   ['float64', floatField, 1e-13],

@@ -1,8 +1,8 @@
 /** Tests the formulas by which reports print long arrays. */
 import { expect, it } from 'vitest';
-import { SEGMENT_FIELDS, segmentSequence } from '../../../src/model/problems/segments.js';
-import { stream } from '../../../src/numerics/random.js';
-import { formatFields } from '../../../src/output/format/data.js';
+import { SEGMENT_FIELDS, segmentSequence } from '../../../src/model/problems/segments.ts';
+import { stream } from '../../../src/numerics/random.ts';
+import { formatFields } from '../../../src/output/format/data.ts';
 
 const vector = <T>(entry: (i: number) => T): T[] => Array.from({ length: 40 }, (_, i) => entry(i + 1));
 const matrix = (entry: (i: number, j: number) => number): number[][] => vector((i) => vector((j) => entry(i, j)));

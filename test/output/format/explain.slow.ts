@@ -1,17 +1,17 @@
 /** Tests the text that explains a verdict, for each kind of claim and of result. */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { replay } from '../../../src/api/replay.js';
-import { verdictStatus } from '../../../src/api/verdictStatus.js';
-import { formatNumber, formatRatio } from '../../../src/common/layout.js';
-import { parseFormula } from '../../../src/language/check/formula.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import { computation } from '../../../src/model/library/computations/computation.js';
-import { gradientDescent } from '../../../src/model/library/methods/index.generated.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { sideRows, sidesText } from '../../../src/output/format/counterexample.js';
-import { explainVerdict } from '../../../src/output/format/explain.js';
+import { check } from '../../../src/api/check.ts';
+import { replay } from '../../../src/api/replay.ts';
+import { verdictStatus } from '../../../src/api/verdictStatus.ts';
+import { formatNumber, formatRatio } from '../../../src/common/layout.ts';
+import { parseFormula } from '../../../src/language/check/formula.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import { computation } from '../../../src/model/library/computations/computation.ts';
+import { gradientDescent } from '../../../src/model/library/methods/index.generated.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { sideRows, sidesText } from '../../../src/output/format/counterexample.ts';
+import { explainVerdict } from '../../../src/output/format/explain.ts';
 
 const explain = (target: Theorem | string): string => explainVerdict(check(target, { quick: true }));
 

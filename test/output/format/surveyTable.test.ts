@@ -1,12 +1,12 @@
 /** Tests that the survey's outputs hide nothing that weakens a result. */
 
 import { expect, it } from 'vitest';
-import { surveyOutcome } from '../../../src/api/survey/survey.js';
-import { cellVerdict, type SurveyEntry } from '../../../src/api/survey/theorems.js';
-import type { Reproduction } from '../../../src/engines/reproduce/result/reproduction.js';
-import type { Verdict } from '../../../src/engines/testing/verdict/verdict.js';
-import { cellHtml } from '../../../src/output/format/surveyHtml.js';
-import { surveyTable } from '../../../src/output/format/surveyTable.js';
+import { surveyOutcome } from '../../../src/api/survey/survey.ts';
+import { cellVerdict, type SurveyEntry } from '../../../src/api/survey/theorems.ts';
+import type { Reproduction } from '../../../src/engines/reproduce/result/reproduction.ts';
+import type { Verdict } from '../../../src/engines/testing/verdict/verdict.ts';
+import { cellHtml } from '../../../src/output/format/surveyHtml.ts';
+import { surveyTable } from '../../../src/output/format/surveyTable.ts';
 
 const rate = { id: 'a', variable: 'k', fitted: -0.98, boundSlope: -1, status: 'same rate' } as Reproduction;
 const entry: SurveyEntry = {

@@ -1,8 +1,8 @@
 /** Tests that answers and proofs are inserted into the right string of a theorem file. */
 import { expect, it } from 'vitest';
-import type { AskResult } from '../../../src/api/ask.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { insertAnswer, insertProof } from '../../../src/output/format/theoremSource.js';
+import type { AskResult } from '../../../src/api/ask.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { insertAnswer, insertProof } from '../../../src/output/format/theoremSource.ts';
 
 const answer = { result: 'gap <= L*D^2 when k >= 1', bound: 'L*D^2' } as AskResult;
 

@@ -1,7 +1,7 @@
 /** Tests the small plots of the survey's grid. */
 
 import { expect, it } from 'vitest';
-import { cellPlot } from '../../../src/output/plots/cellPlot.js';
+import { cellPlot } from '../../../src/output/plots/cellPlot.ts';
 
 function plot(values: readonly number[], bound: number | null): string {
   const points = values.map((measured, i) => ({ x: i + 1, measured, bound }));

@@ -2,15 +2,15 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../src/api/check.js';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { tabulate } from '../../../src/engines/reproduce/result/resultTable.js';
-import { Problem, reproduce, run } from '../../../src/index.js';
-import { resultsMarkdown } from '../../../src/output/format/results.js';
-import type { Trace } from '../../../src/output/plots/figure.js';
-import { textWidth } from '../../../src/output/plots/svgText.js';
-import { themeOf } from '../../../src/output/plots/theme.js';
-import { type Figure, resultsFigure, toSvg, verdictFigure, worstCaseFigure } from '../../../src/plots.js';
+import { check } from '../../../src/api/check.ts';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { tabulate } from '../../../src/engines/reproduce/result/resultTable.ts';
+import { Problem, reproduce, run } from '../../../src/index.ts';
+import { resultsMarkdown } from '../../../src/output/format/results.ts';
+import type { Trace } from '../../../src/output/plots/figure.ts';
+import { textWidth } from '../../../src/output/plots/svgText.ts';
+import { themeOf } from '../../../src/output/plots/theme.ts';
+import { type Figure, resultsFigure, toSvg, verdictFigure, worstCaseFigure } from '../../../src/plots.ts';
 
 const number = fc.oneof(
   fc.double({ min: 1e-12, max: 1e12, noNaN: true }),

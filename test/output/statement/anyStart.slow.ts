@@ -1,19 +1,19 @@
 /** A theorem that is displayed with "From any x_0" must hold, with all its assumptions, from other initial points. */
 
 import { expect, it } from 'vitest';
-import { WORK_PER_SECOND, withBudget } from '../../../src/common/work.js';
-import { testDraw } from '../../../src/engines/check/testDraw.js';
-import { restrictsStart } from '../../../src/model/problems/assumption.js';
-import { withMovedStarts } from '../../../src/model/simulation/cases/movedStarts.js';
-import { drawPool } from '../../../src/model/simulation/cases/testCasePool.js';
-import { describeFailedAudit } from '../../../src/model/simulation/cases/validateScenario.js';
-import { effortOf } from '../../../src/model/simulation/effort.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import { PHRASES } from '../../../src/output/statement/assumptionPhrases.js';
-import { textOf } from '../../../src/output/statement/pieces.js';
-import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.js';
-import { library } from '../../support/library.js';
-import { oneIn, SEED } from '../../support/tiers.js';
+import { WORK_PER_SECOND, withBudget } from '../../../src/common/work.ts';
+import { testDraw } from '../../../src/engines/check/testDraw.ts';
+import { restrictsStart } from '../../../src/model/problems/assumption.ts';
+import { withMovedStarts } from '../../../src/model/simulation/cases/movedStarts.ts';
+import { drawPool } from '../../../src/model/simulation/cases/testCasePool.ts';
+import { describeFailedAudit } from '../../../src/model/simulation/cases/validateScenario.ts';
+import { effortOf } from '../../../src/model/simulation/effort.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { PHRASES } from '../../../src/output/statement/assumptionPhrases.ts';
+import { textOf } from '../../../src/output/statement/pieces.ts';
+import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.ts';
+import { library } from '../../support/library.ts';
+import { oneIn, SEED } from '../../support/tiers.ts';
 
 /** The scenarios of these theorems have a particular start, which their claims need. */
 const WITH_PARTICULAR_START = [

@@ -1,11 +1,11 @@
 /** A display says what the engines compute, and has the definition of every term that is not in all textbooks. */
 
 import { describe, expect, it } from 'vitest';
-import { allClaims } from '../../../src/model/definitions/theorem.js';
-import { PHRASES } from '../../../src/output/statement/assumptionPhrases.js';
-import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.js';
-import { library } from '../../support/library.js';
-import { typesetTexts } from './statements.js';
+import { allClaims } from '../../../src/model/definitions/theorem.ts';
+import { PHRASES } from '../../../src/output/statement/assumptionPhrases.ts';
+import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.ts';
+import { library } from '../../support/library.ts';
+import { typesetTexts } from './statements.ts';
 
 const claimOf = (id: string, index: number) => allClaims(library.theorems[id])[index];
 const display = (id: string, index = 0): string => typesetTexts(library.theorems[id], claimOf(id, index)).join('\n');

@@ -4,24 +4,24 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { mathml } from '../../../src/common/mathml.js';
-import { COUNTER, literal, reference, variable } from '../../../src/language/ir/build.js';
-import type { Expr } from '../../../src/language/ir/nodes.js';
-import { isApply, isLiteral, isScalar, isVariable } from '../../../src/language/ir/traverse.js';
-import { formulasOf, mapFormulas, type Part, partsOfKind } from '../../../src/model/definitions/parts.js';
-import { allClaims } from '../../../src/model/definitions/theorem.js';
-import { Abbreviations } from '../../../src/output/statement/abbreviations.js';
-import { withoutIdleTerms } from '../../../src/output/statement/idleTerms.js';
-import { theoremLatex } from '../../../src/output/statement/latex.js';
-import { statementMarkdown } from '../../../src/output/statement/markdown.js';
-import { textOf } from '../../../src/output/statement/pieces.js';
-import { Symbols } from '../../../src/output/statement/symbols.js';
-import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.js';
-import { statementEntry } from '../../../src/web/data/statementEntry.js';
-import { library } from '../../support/library.js';
-import { roundTripChanges } from '../../support/roundTrip.js';
-import { oneIn } from '../../support/tiers.js';
-import { allNames, theoremNamed, typesetTexts, userForms, userTheorem } from './statements.js';
+import { mathml } from '../../../src/common/mathml.ts';
+import { COUNTER, literal, reference, variable } from '../../../src/language/ir/build.ts';
+import type { Expr } from '../../../src/language/ir/nodes.ts';
+import { isApply, isLiteral, isScalar, isVariable } from '../../../src/language/ir/traverse.ts';
+import { formulasOf, mapFormulas, type Part, partsOfKind } from '../../../src/model/definitions/parts.ts';
+import { allClaims } from '../../../src/model/definitions/theorem.ts';
+import { Abbreviations } from '../../../src/output/statement/abbreviations.ts';
+import { withoutIdleTerms } from '../../../src/output/statement/idleTerms.ts';
+import { theoremLatex } from '../../../src/output/statement/latex.ts';
+import { statementMarkdown } from '../../../src/output/statement/markdown.ts';
+import { textOf } from '../../../src/output/statement/pieces.ts';
+import { Symbols } from '../../../src/output/statement/symbols.ts';
+import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.ts';
+import { statementEntry } from '../../../src/web/data/statementEntry.ts';
+import { library } from '../../support/library.ts';
+import { roundTripChanges } from '../../support/roundTrip.ts';
+import { oneIn } from '../../support/tiers.ts';
+import { allNames, theoremNamed, typesetTexts, userForms, userTheorem } from './statements.ts';
 
 const MARKER = reference(variable('marker', 'parameter'));
 

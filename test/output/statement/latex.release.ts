@@ -5,10 +5,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { allClaims } from '../../../src/model/definitions/theorem.js';
-import { theoremLatex } from '../../../src/output/statement/latex.js';
-import { library } from '../../support/library.js';
-import { allNames, theoremNamed } from './statements.js';
+import { allClaims } from '../../../src/model/definitions/theorem.ts';
+import { theoremLatex } from '../../../src/output/statement/latex.ts';
+import { library } from '../../support/library.ts';
+import { allNames, theoremNamed } from './statements.ts';
 
 const hasLatex = spawnSync('pdflatex', ['--version']).status === 0;
 if (!hasLatex) console.warn('The copies are not compiled, because pdflatex is not installed.');

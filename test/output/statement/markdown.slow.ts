@@ -1,8 +1,8 @@
 import katex from 'katex';
 import { expect, it } from 'vitest';
-import { library } from '../../../src/api/handbook.js';
-import { theorem } from '../../../src/index.js';
-import { statementMarkdown, theoremMarkdown } from '../../../src/output/statement/markdown.js';
+import { library } from '../../../src/api/handbook.ts';
+import { theorem } from '../../../src/index.ts';
+import { statementMarkdown, theoremMarkdown } from '../../../src/output/statement/markdown.ts';
 
 const FORMULA = /\$\$(.+?)\$\$|\$([^$]+)\$/gs;
 

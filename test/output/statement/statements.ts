@@ -1,14 +1,14 @@
 /** The theorems whose displays are tested: those of the handbook, and users' theorems in each documented form. */
 
-import { stochasticGradientDescent } from '../../../src/methods.js';
-import type { Claim, WorstCaseClaim } from '../../../src/model/definitions/claim.js';
-import type { Theorem } from '../../../src/model/definitions/theorem.js';
-import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { wholeLatex } from '../../../src/output/statement/claimTerms.js';
-import { textOf } from '../../../src/output/statement/pieces.js';
-import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.js';
-import { library } from '../../support/library.js';
+import { stochasticGradientDescent } from '../../../src/methods.ts';
+import type { Claim, WorstCaseClaim } from '../../../src/model/definitions/claim.ts';
+import type { Theorem } from '../../../src/model/definitions/theorem.ts';
+import type { Rules, TheoremSpec } from '../../../src/model/reader/fields/theoremSpec.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { wholeLatex } from '../../../src/output/statement/claimTerms.ts';
+import { textOf } from '../../../src/output/statement/pieces.ts';
+import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.ts';
+import { library } from '../../support/library.ts';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const NOISY = ['smooth(L)', 'bounded-below', 'unbiased', 'bounded-variance(sigma2)'];

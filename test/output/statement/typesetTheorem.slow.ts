@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { mathml } from '../../../src/common/mathml.js';
-import { theorem } from '../../../src/index.js';
-import type { Method } from '../../../src/model/definitions/method.js';
-import { allClaims } from '../../../src/model/definitions/theorem.js';
-import * as methods from '../../../src/model/library/methods/index.generated.js';
-import { codePart } from '../../../src/model/reader/parts/method.js';
-import { creditOf } from '../../../src/output/statement/credit.js';
-import { theoremLatex } from '../../../src/output/statement/latex.js';
-import { parameterPattern } from '../../../src/output/statement/pseudocode.js';
-import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.js';
-import { library } from '../../support/library.js';
-import { theoremNamed, typesetTexts } from './statements.js';
+import { mathml } from '../../../src/common/mathml.ts';
+import { theorem } from '../../../src/index.ts';
+import type { Method } from '../../../src/model/definitions/method.ts';
+import { allClaims } from '../../../src/model/definitions/theorem.ts';
+import * as methods from '../../../src/model/library/methods/index.generated.ts';
+import { codePart } from '../../../src/model/reader/parts/method.ts';
+import { creditOf } from '../../../src/output/statement/credit.ts';
+import { theoremLatex } from '../../../src/output/statement/latex.ts';
+import { parameterPattern } from '../../../src/output/statement/pseudocode.ts';
+import { typesetTheorem } from '../../../src/output/statement/typesetTheorem.ts';
+import { library } from '../../support/library.ts';
+import { theoremNamed, typesetTexts } from './statements.ts';
 
 const tex = String.raw;
 

@@ -1,9 +1,9 @@
 /** The pseudocode of accelerated methods, and of methods that average their iterates. */
-import { addScaled, meanVector } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
-import type { Stream } from '../../../src/numerics/random.js';
-import { combine, gradient, L, MU, minus, type Point, START, sample, softThreshold, ZERO } from './problem.js';
-import { pseudocode, STEPS } from './pseudocode.js';
+import { addScaled, meanVector } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
+import type { Stream } from '../../../src/numerics/random.ts';
+import { combine, gradient, L, MU, minus, type Point, START, sample, softThreshold, ZERO } from './problem.ts';
+import { pseudocode, STEPS } from './pseudocode.ts';
 
 const nextTheta = (theta: number, factor = 4): number => (1 + Math.sqrt(1 + factor * theta ** 2)) / 2;
 

@@ -1,8 +1,8 @@
 /** The pseudocode of the methods that send compressed gradients to a server. */
-import { addScaled, meanVector, tabulate } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
-import { compress, EXAMPLES, lossGradient, minus, randomOf, sample, ZERO } from './problem.js';
-import { decreasing, pseudocode } from './pseudocode.js';
+import { addScaled, meanVector, tabulate } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
+import { compress, EXAMPLES, lossGradient, minus, randomOf, sample, ZERO } from './problem.ts';
+import { decreasing, pseudocode } from './pseudocode.ts';
 
 export const COMPRESSED = [
   pseudocode(methods.errorFeedback, { eta: decreasing(0.2) }, ({ eta }) => {

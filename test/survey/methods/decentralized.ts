@@ -1,8 +1,8 @@
 /** The pseudocode of gossip and of decentralized methods. The points of all nodes are compared. */
-import { addScaled } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
-import { combine, compress, lossGradient, minus, type Point, randomOf, START, sample, W, ZERO } from './problem.js';
-import { pseudocodeOfNodes } from './pseudocode.js';
+import { addScaled } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
+import { combine, compress, lossGradient, minus, type Point, randomOf, START, sample, W, ZERO } from './problem.ts';
+import { pseudocodeOfNodes } from './pseudocode.ts';
 
 const gossip = (nodes: Point[]): Point[] => W.map((row) => combine(row, nodes));
 const lazyGossip = (nodes: Point[]): Point[] => combineNodes([0.5, 0.5], [nodes, gossip(nodes)]);

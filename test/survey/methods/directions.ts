@@ -1,8 +1,8 @@
 /** The pseudocode of normalized descent, sign descent and Lion. */
-import { addScaled, meanVector, norm, tabulate } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
-import { combine, type Point, randomOf, sample, times, ZERO } from './problem.js';
-import { onProblem, pseudocode, write } from './pseudocode.js';
+import { addScaled, meanVector, norm, tabulate } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
+import { combine, type Point, randomOf, sample, times, ZERO } from './problem.ts';
+import { onProblem, pseudocode, write } from './pseudocode.ts';
 
 const signs = (g: Point): Point => g.map(Math.sign);
 

@@ -1,7 +1,7 @@
 /** The pseudocode of variance reduction, and of SGD with other sampling rules and step sizes. */
-import { addScaled, dot, mean, meanVector, sum, tabulate } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
-import type { Stream } from '../../../src/numerics/random.js';
+import { addScaled, dot, mean, meanVector, sum, tabulate } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
+import type { Stream } from '../../../src/numerics/random.ts';
 import {
   combine,
   EXAMPLES,
@@ -16,8 +16,8 @@ import {
   sample,
   times,
   ZERO,
-} from './problem.js';
-import { decreasing, onProblem, pseudocode, write } from './pseudocode.js';
+} from './problem.ts';
+import { decreasing, onProblem, pseudocode, write } from './pseudocode.ts';
 
 /** The smoothness constants that importance sampling is given. */
 const SMOOTHNESS = [1, 3, 2, 5];

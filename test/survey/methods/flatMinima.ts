@@ -1,6 +1,6 @@
 /** The pseudocode of SAM, Entropy-SGD, LPF-SGD and SmoothOut. */
-import { addScaled, meanVector, norm, tabulate } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
+import { addScaled, meanVector, norm, tabulate } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
 import {
   byCoordinate,
   combine,
@@ -11,8 +11,8 @@ import {
   type Point,
   randomOf,
   sample,
-} from './problem.js';
-import { pseudocode } from './pseudocode.js';
+} from './problem.ts';
+import { pseudocode } from './pseudocode.ts';
 
 const ascend = (x: Point, radius: number, g: Point): Point => addScaled(x, radius / norm(g), g);
 

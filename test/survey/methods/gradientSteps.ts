@@ -1,8 +1,8 @@
 /**
  * The pseudocode of gradient descent with other step sizes, with clipping, by coordinates, and with inexact gradients.
  */
-import { addScaled, dot, meanVector, norm, sum } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
+import { addScaled, dot, meanVector, norm, sum } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
 import {
   byCoordinate,
   gradient,
@@ -18,8 +18,8 @@ import {
   times,
   value,
   ZERO,
-} from './problem.js';
-import { decreasing, onProblem, pseudocode, write } from './pseudocode.js';
+} from './problem.ts';
+import { decreasing, onProblem, pseudocode, write } from './pseudocode.ts';
 
 const clip = (g: Point, threshold: number): Point => (norm(g) > threshold ? times(threshold / norm(g), g) : g);
 

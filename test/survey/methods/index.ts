@@ -1,18 +1,18 @@
 /** The pseudocode of the library's methods. */
-import { ACCELERATED } from './accelerated.js';
-import { ADAPTIVE } from './adaptive.js';
-import { COMPRESSED } from './compressed.js';
-import { DECENTRALIZED } from './decentralized.js';
-import { DIRECTIONS } from './directions.js';
-import { DISTRIBUTED } from './distributed.js';
-import { FINITE_SUMS } from './finiteSums.js';
-import { FIRST_ORDER } from './firstOrder.js';
-import { FLAT_MINIMA } from './flatMinima.js';
-import { GRADIENT_STEPS } from './gradientSteps.js';
-import { MATRICES } from './matrices.js';
-import { PROXIMAL } from './proximal.js';
-import { QUADRATIC } from './quadratic.js';
-import { SECOND_ORDER } from './secondOrder.js';
+import { ACCELERATED } from './accelerated.ts';
+import { ADAPTIVE } from './adaptive.ts';
+import { COMPRESSED } from './compressed.ts';
+import { DECENTRALIZED } from './decentralized.ts';
+import { DIRECTIONS } from './directions.ts';
+import { DISTRIBUTED } from './distributed.ts';
+import { FINITE_SUMS } from './finiteSums.ts';
+import { FIRST_ORDER } from './firstOrder.ts';
+import { FLAT_MINIMA } from './flatMinima.ts';
+import { GRADIENT_STEPS } from './gradientSteps.ts';
+import { MATRICES } from './matrices.ts';
+import { PROXIMAL } from './proximal.ts';
+import { QUADRATIC } from './quadratic.ts';
+import { SECOND_ORDER } from './secondOrder.ts';
 
 export const PSEUDOCODE = [
   ...FIRST_ORDER,

@@ -1,10 +1,10 @@
 /** Compares each method of the library with its pseudocode. A bound is often too loose to notice a wrong method. */
 import { expect, it } from 'vitest';
-import { tabulate } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
-import { PSEUDOCODE } from './index.js';
-import type { Point } from './problem.js';
-import { libraryIterates, plainIterates, STEPS, write } from './pseudocode.js';
+import { tabulate } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
+import { PSEUDOCODE } from './index.ts';
+import type { Point } from './problem.ts';
+import { libraryIterates, plainIterates, STEPS, write } from './pseudocode.ts';
 
 it.each(PSEUDOCODE)('$method.title has the iterates of its pseudocode', (pseudocode) => {
   const expected = plainIterates(pseudocode).map((x) => x.map((entry) => expect.closeTo(entry, 10)));

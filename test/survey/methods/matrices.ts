@@ -1,10 +1,10 @@
 /** The pseudocode of the methods that treat each weight matrix separately, on one wide and one tall matrix. */
 import { EigenvalueDecomposition, Matrix, SingularValueDecomposition } from 'ml-matrix';
-import { mean, tabulate } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
-import type { Method } from '../../../src/model/definitions/method.js';
-import { type Point, sample } from './problem.js';
-import { decreasing, onProblem, type ParameterValues, pseudocode, write } from './pseudocode.js';
+import { mean, tabulate } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
+import type { Method } from '../../../src/model/definitions/method.ts';
+import { type Point, sample } from './problem.ts';
+import { decreasing, onProblem, type ParameterValues, pseudocode, write } from './pseudocode.ts';
 
 const SHAPES = [
   [2, 3],

@@ -1,7 +1,7 @@
 /** One small problem without symmetries, on which the library's methods and their pseudocode are compared. */
 import { Matrix, solve } from 'ml-matrix';
-import { addScaled, dot, meanVector, norm, sum, tabulate } from '../../../src/math.js';
-import { type Stream, stream } from '../../../src/numerics/random.js';
+import { addScaled, dot, meanVector, norm, sum, tabulate } from '../../../src/math.ts';
+import { type Stream, stream } from '../../../src/numerics/random.ts';
 
 export type Point = number[];
 

@@ -1,6 +1,6 @@
 /** The pseudocode of proximal methods, Frank-Wolfe, and methods for monotone operators and fixed points. */
-import { addScaled } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
+import { addScaled } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
 import {
   bestCorner,
   combine,
@@ -12,8 +12,8 @@ import {
   START,
   sample,
   softThreshold,
-} from './problem.js';
-import { decreasing, onProblem, pseudocode, write } from './pseudocode.js';
+} from './problem.ts';
+import { decreasing, onProblem, pseudocode, write } from './pseudocode.ts';
 
 /** A rotation by a right angle in two planes. */
 const rotate = (x: Point): Point => [-x[1], x[0], -x[3], x[2]];

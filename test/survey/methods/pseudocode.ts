@@ -1,11 +1,11 @@
 /** Runs a method of the library and its pseudocode on the same problem, with the same random numbers. */
 
-import { evaluate, freeSymbols } from '../../../src/language/ir/formula.js';
-import { dot, meanVector, tabulate } from '../../../src/math.js';
-import { type Method, parameterFormula } from '../../../src/model/definitions/method.js';
-import type { Stream } from '../../../src/numerics/random.js';
-import { fieldSpace } from '../../../src/numerics/spaces/field.js';
-import { floatField } from '../../../src/numerics/spaces/float64.js';
+import { evaluate, freeSymbols } from '../../../src/language/ir/formula.ts';
+import { dot, meanVector, tabulate } from '../../../src/math.ts';
+import { type Method, parameterFormula } from '../../../src/model/definitions/method.ts';
+import type { Stream } from '../../../src/numerics/random.ts';
+import { fieldSpace } from '../../../src/numerics/spaces/field.ts';
+import { floatField } from '../../../src/numerics/spaces/float64.ts';
 import {
   bestCorner,
   compress,
@@ -29,7 +29,7 @@ import {
   solveHessian,
   value,
   W,
-} from './problem.js';
+} from './problem.ts';
 
 export const STEPS = 12;
 

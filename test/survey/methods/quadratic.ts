@@ -1,9 +1,9 @@
 /** The definitions of the methods that need a quadratic, by closed forms instead of recursions. */
-import { addScaled, apply, applyTransposed, dot } from '../../../src/math.js';
-import * as methods from '../../../src/methods.js';
-import { pseudoInverse } from '../../support/pseudoInverse.js';
-import { byCoordinate, minus, type Point, START } from './problem.js';
-import { onProblem, pseudocode, write } from './pseudocode.js';
+import { addScaled, apply, applyTransposed, dot } from '../../../src/math.ts';
+import * as methods from '../../../src/methods.ts';
+import { pseudoInverse } from '../../support/pseudoInverse.ts';
+import { byCoordinate, minus, type Point, START } from './problem.ts';
+import { onProblem, pseudocode, write } from './pseudocode.ts';
 
 const SPECTRUM = [0.5, 1.1, 2.4, 5];
 const MINIMIZER = [0.3, 1, -0.8, 1.2];

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { mathml } from '../../../src/common/mathml.js';
-import { theorem } from '../../../src/model/reader/theorem.js';
-import { outlineFor, whyEntry } from '../../../src/web/data/proofOutline.js';
-import { library } from '../../support/library.js';
+import { mathml } from '../../../src/common/mathml.ts';
+import { theorem } from '../../../src/model/reader/theorem.ts';
+import { outlineFor, whyEntry } from '../../../src/web/data/proofOutline.ts';
+import { library } from '../../support/library.ts';
 
 const first = (id: string) => [library.theorems[id], library.theorems[id].claims[0]] as const;
 

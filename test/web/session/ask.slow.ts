@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { QUESTIONS, STATEMENTS } from '../../../src/web/app/ask/examples.js';
-import { QuerySession } from '../../../src/web/session/ask.js';
-import type { AskAnswer, TheoremForm } from '../../../src/web/session/askProtocol.js';
+import { QUESTIONS, STATEMENTS } from '../../../src/web/app/ask/examples.ts';
+import { QuerySession } from '../../../src/web/session/ask.ts';
+import type { AskAnswer, TheoremForm } from '../../../src/web/session/askProtocol.ts';
 
 const asked = new QuerySession();
 const read = (form: TheoremForm): AskAnswer => asked.answer({ kind: 'ask', number: 1, form, stage: 'read' });

@@ -1,11 +1,11 @@
 /** Tests that the page never calls a true theorem violated because of its sample, and still refutes a false one. */
 
 import { expect, it } from 'vitest';
-import { library } from '../../../src/api/handbook.js';
-import { listPositions } from '../../../src/api/survey/rows.js';
-import { readingOf } from '../../../src/web/app/theorem/reading.js';
-import { byTier, oneIn } from '../../support/tiers.js';
-import { answer } from './opened.js';
+import { library } from '../../../src/api/handbook.ts';
+import { listPositions } from '../../../src/api/survey/rows.ts';
+import { readingOf } from '../../../src/web/app/theorem/reading.ts';
+import { byTier, oneIn } from '../../support/tiers.ts';
+import { answer } from './opened.ts';
 
 /** Its mean is exactly its bound at every iteration. */
 const REDDI = 'adam/reddi-stochastic-counterexample';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { positionOf, valueAt } from '../../../src/web/session/control.js';
+import { positionOf, valueAt } from '../../../src/web/session/control.ts';
 
 const track = fc
   .record({

@@ -1,12 +1,12 @@
 /** Tests the page's figure for the ablations of the handbook. The tests of the report cover the opening figures. */
 import { expect, it } from 'vitest';
-import { library } from '../../../src/api/handbook.js';
-import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.js';
-import type { LiveAnswer } from '../../../src/web/session/protocol.js';
-import { groupOf } from '../../../src/web/session/testCaseGroup.js';
-import { TestCaseChoices } from '../../../src/web/session/testCases.js';
-import { oneIn } from '../../support/tiers.js';
-import { answer } from './opened.js';
+import { library } from '../../../src/api/handbook.ts';
+import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
+import type { LiveAnswer } from '../../../src/web/session/protocol.ts';
+import { groupOf } from '../../../src/web/session/testCaseGroup.ts';
+import { TestCaseChoices } from '../../../src/web/session/testCases.ts';
+import { oneIn } from '../../support/tiers.ts';
+import { answer } from './opened.ts';
 
 /** Whether a failure may be so rare that it takes many runs to see one. */
 const rare = (id: string): boolean => library.theorems[id].claims.some(({ quantifier }) => 'delta' in quantifier);

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { integer, list, positive, real, record, table } from '../../../src/model/problems/generators.js';
-import { lengthOf, resized, withLargest, withMagnitude, withSpread } from '../../../src/web/session/lists.js';
+import { integer, list, positive, real, record, table } from '../../../src/model/problems/generators.ts';
+import { lengthOf, resized, withLargest, withMagnitude, withSpread } from '../../../src/web/session/lists.ts';
 
 const shape = record(
   { start: list('d', real(-5, 5)), rows: table('n', 'd', real(-1, 1)), count: integer(1, 4) },

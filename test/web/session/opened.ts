@@ -1,9 +1,9 @@
 /** Helpers for tests of the page's figures. */
 
 import { expect } from 'vitest';
-import { library } from '../../../src/api/handbook.js';
-import type { LiveAnswer, Request } from '../../../src/web/session/protocol.js';
-import { Session } from '../../../src/web/session/session.js';
+import { library } from '../../../src/api/handbook.ts';
+import type { LiveAnswer, Request } from '../../../src/web/session/protocol.ts';
+import { Session } from '../../../src/web/session/session.ts';
 
 export const session = new Session(library, () => 0);
 

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.js';
-import { library } from '../../../src/api/handbook.js';
-import { on, theorem } from '../../../src/index.js';
-import { linearLosses } from '../../../src/scenarios.js';
-import { readingOf } from '../../../src/web/app/theorem/reading.js';
-import type { ControlValues } from '../../../src/web/session/control.js';
-import { Session } from '../../../src/web/session/session.js';
-import { groupOf } from '../../../src/web/session/testCaseGroup.js';
-import { answer, session } from './opened.js';
+import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
+import { library } from '../../../src/api/handbook.ts';
+import { on, theorem } from '../../../src/index.ts';
+import { linearLosses } from '../../../src/scenarios.ts';
+import { readingOf } from '../../../src/web/app/theorem/reading.ts';
+import type { ControlValues } from '../../../src/web/session/control.ts';
+import { Session } from '../../../src/web/session/session.ts';
+import { groupOf } from '../../../src/web/session/testCaseGroup.ts';
+import { answer, session } from './opened.ts';
 
 const exact = 'gd/convex-last-iterate-exact';
 

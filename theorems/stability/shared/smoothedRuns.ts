@@ -2,7 +2,7 @@
 import { computation, on } from 'boundlab/define';
 import { countWork } from 'boundlab/internal';
 import { addScaled, dot, mean, norm, outcomesOrSample, type Rows, tabulate } from 'boundlab/math';
-import { smoothed } from './smoothed.js';
+import { smoothed } from './smoothed.ts';
 
 /** The work of one iteration of both runs. */
 const WORK_PER_STEP = 250;

@@ -1,9 +1,9 @@
 /** Reads a data set from arrays. */
 
-import { formatValue, InstanceError } from '../../../common/errors.js';
-import { type Dataset, expectWithinLimit, isUsable, notANumber, rowLocator } from '../dataset.js';
-import type { DataMatrix } from '../matrix.js';
-import { identifiesRows } from './identifiers.js';
+import { formatValue, InstanceError } from '../../../common/errors.ts';
+import { type Dataset, expectWithinLimit, isUsable, notANumber, rowLocator } from '../dataset.ts';
+import type { DataMatrix } from '../matrix.ts';
+import { identifiesRows } from './identifiers.ts';
 
 /** A dense matrix whose rows follow each other in one array. */
 export interface DenseRows {

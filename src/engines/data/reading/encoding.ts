@@ -1,11 +1,11 @@
 /** Encodes the columns of a table as the matrix of features. */
 
-import { formatValue } from '../../../common/errors.js';
-import { plural } from '../../../common/layout.js';
-import { listed } from '../../../common/suggestions.js';
-import { expectWithinLimit } from '../dataset.js';
-import type { DataMatrix } from '../matrix.js';
-import type { Column, ColumnKind } from './columns.js';
+import { formatValue } from '../../../common/errors.ts';
+import { plural } from '../../../common/layout.ts';
+import { listed } from '../../../common/suggestions.ts';
+import { expectWithinLimit } from '../dataset.ts';
+import type { DataMatrix } from '../matrix.ts';
+import type { Column, ColumnKind } from './columns.ts';
 
 /** A column of numbers is the feature `first`. In a category, `features` has that of each text, or -1. */
 interface Encoded {

@@ -1,11 +1,11 @@
 /** Reads a data frame, whose columns have types. */
 
-import { InstanceError } from '../../../common/errors.js';
-import { type Dataset, expectWithinLimit, rowLocator } from '../dataset.js';
-import { parseCell } from './cells.js';
-import type { Column } from './columns.js';
-import { findRoles, type TableOptions } from './roles.js';
-import { datasetFromTable } from './table.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { type Dataset, expectWithinLimit, rowLocator } from '../dataset.ts';
+import { parseCell } from './cells.ts';
+import type { Column } from './columns.ts';
+import { findRoles, type TableOptions } from './roles.ts';
+import { datasetFromTable } from './table.ts';
 
 /**
  * A column has `numbers`, of which NaN is missing, or for each row the position of its text, of which -1 is missing.

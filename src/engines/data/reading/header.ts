@@ -1,7 +1,7 @@
 /** Decides whether the first line of a table is its header, by comparing each cell with the column below it. */
 
-import { isMissingNumber, isNumeric, parseNumber } from './cells.js';
-import { usedWidth } from './lines.js';
+import { isMissingNumber, isNumeric, parseNumber } from './cells.ts';
+import { usedWidth } from './lines.ts';
 
 /**
  * A `name` is text above numbers. A `number` lies among those below, and an `outlier` far from them. Text above text is

@@ -13,10 +13,10 @@
  * Whatever the file leaves open is an error that names an option. csv.ts then holds every line to this one layout.
  */
 
-import { abridge, formatValue, InstanceError } from '../../../common/errors.js';
-import { plural } from '../../../common/layout.js';
-import { type DecimalMark, type Delimiter, isNumeric, isText } from './cells.js';
-import { isHeader } from './header.js';
+import { abridge, formatValue, InstanceError } from '../../../common/errors.ts';
+import { plural } from '../../../common/layout.ts';
+import { type DecimalMark, type Delimiter, isNumeric, isText } from './cells.ts';
+import { isHeader } from './header.ts';
 import {
   bestSample,
   describeDelimiter,
@@ -26,8 +26,8 @@ import {
   type Sample,
   sampleWith,
   usedWidth,
-} from './lines.js';
-import { commentMayBeRow, expectOneDelimiter, mayBeTitle, misfit, type RowShape, startsWithText } from './remarks.js';
+} from './lines.ts';
+import { commentMayBeRow, expectOneDelimiter, mayBeTitle, misfit, type RowShape, startsWithText } from './remarks.ts';
 
 export interface LayoutOptions {
   /** Whether the first line of the table has the names of the columns. Default: the content decides. */

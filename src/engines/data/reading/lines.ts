@@ -1,8 +1,8 @@
 /** Splits a CSV file into records, and chooses its delimiter. */
 
 import Papa from 'papaparse';
-import { InstanceError } from '../../../common/errors.js';
-import { DELIMITERS, type Delimiter, isNumeric } from './cells.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { DELIMITERS, type Delimiter, isNumeric } from './cells.ts';
 
 /** A record of the file. A comment starts with {@link COMMENT}, which is not part of its cells. */
 export interface Line {

@@ -1,6 +1,6 @@
 /** Names the formats that are not read, each with the way to convert it. */
 
-import { InstanceError } from '../../../common/errors.js';
+import { InstanceError } from '../../../common/errors.ts';
 
 interface Format {
   /** Matches the beginning of a file. */

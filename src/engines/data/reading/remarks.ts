@@ -8,9 +8,9 @@
  * since the rows start with text. `b;2.5;3` is a row with another delimiter, and `# 1,2.5,3` may have the level `# 1`.
  */
 
-import { abridge, InstanceError } from '../../../common/errors.js';
-import { DELIMITERS, type Delimiter, isNumeric, isText } from './cells.js';
-import { describeDelimiter, isFilled, type Line, usedWidth } from './lines.js';
+import { abridge, InstanceError } from '../../../common/errors.ts';
+import { DELIMITERS, type Delimiter, isNumeric, isText } from './cells.ts';
+import { describeDelimiter, isFilled, type Line, usedWidth } from './lines.ts';
 
 /** What the rows of a table look like. */
 export interface RowShape {

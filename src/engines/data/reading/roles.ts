@@ -1,9 +1,9 @@
 /** Finds the columns that the options of a table name. */
 
-import { formatValue, InstanceError } from '../../../common/errors.js';
-import { shellWord } from '../../../common/shell.js';
-import { suggestKnown } from '../../../common/suggestions.js';
-import { COLUMN_KINDS, type Column, type ColumnKind } from './columns.js';
+import { formatValue, InstanceError } from '../../../common/errors.ts';
+import { shellWord } from '../../../common/shell.ts';
+import { suggestKnown } from '../../../common/suggestions.ts';
+import { COLUMN_KINDS, type Column, type ColumnKind } from './columns.ts';
 
 export interface TableOptions {
   /** The column of labels: its name in the header, or its position counted from 1. Default: the last column. */

@@ -1,6 +1,6 @@
 /** Recognizes a row that has the sums or the means of the others, as spreadsheets and `addmargins` append it. */
 
-import type { Column } from './columns.js';
+import type { Column } from './columns.ts';
 
 /** With fewer other rows, a row is too often their sum by chance. */
 const MIN_OTHERS = 4;

@@ -5,13 +5,13 @@
  * rational functions that are fitted near the ends of each variable's range.
  */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { operation } from '../../../language/ir/formula.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Candidate } from './quotient.js';
-import { ACCURACY, agree } from './samples.js';
-import type { FormulaFinder } from './symbolicRegression.js';
-import { valuesAt } from './trees.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { operation } from '../../../language/ir/formula.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Candidate } from './quotient.ts';
+import { ACCURACY, agree } from './samples.ts';
+import type { FormulaFinder } from './symbolicRegression.ts';
+import { valuesAt } from './trees.ts';
 
 /** A formula with a bit mask of the points at which it matches. */
 interface PartialMatch extends Candidate {
@@ -50,8 +50,10 @@ export class Branches {
   /** The formulas that match at some points, but exceed the values at others. */
   private readonly others: PartialMatch[] = [];
   private readonly all: readonly number[];
+  private readonly finder: FormulaFinder;
 
-  constructor(private readonly finder: FormulaFinder) {
+  constructor(finder: FormulaFinder) {
+    this.finder = finder;
     this.all = finder.samples.values.map((_, m) => m);
     this.fromTable();
     if (finder.samples.variables.length <= MAX_VARIABLES) this.fromEnds();

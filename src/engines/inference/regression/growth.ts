@@ -3,14 +3,14 @@
  * simple law such as b*k + c or b*r^k + c. Formulas in the other variables are then fitted to the coefficients.
  */
 
-import { literal } from '../../../language/ir/build.js';
-import { operation, symbolic, withValue } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Candidate } from './quotient.js';
-import { ACCURACY, agree, meets } from './samples.js';
-import { FormulaFinder } from './symbolicRegression.js';
-import { valuesAt } from './trees.js';
+import { literal } from '../../../language/ir/build.ts';
+import { operation, symbolic, withValue } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Candidate } from './quotient.ts';
+import { ACCURACY, agree, meets } from './samples.ts';
+import { FormulaFinder } from './symbolicRegression.ts';
+import { valuesAt } from './trees.ts';
 
 /** The values at one point for several horizons. */
 export interface GrowingValues {
@@ -49,11 +49,10 @@ const RATE = 'rateOfFading';
 /** Fits formulas without k to coefficients that are given at each point. */
 class Coefficients {
   private readonly points: readonly (readonly number[])[];
+  private readonly variables: readonly string[];
 
-  constructor(
-    private readonly variables: readonly string[],
-    series: readonly GrowingValues[],
-  ) {
+  constructor(variables: readonly string[], series: readonly GrowingValues[]) {
+    this.variables = variables;
     this.points = series.map(({ at }) => at);
   }
 

@@ -5,12 +5,12 @@
  * looks them up in a hash index. That reaches formulas twice as long as those in the table.
  */
 
-import { literal } from '../../../language/ir/build.js';
-import { operation } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { FormulaTable } from './formulaTable.js';
-import type { Candidate } from './quotient.js';
-import { ACCURACY, agree } from './samples.js';
+import { literal } from '../../../language/ir/build.ts';
+import { operation } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { FormulaTable } from './formulaTable.ts';
+import type { Candidate } from './quotient.ts';
+import { ACCURACY, agree } from './samples.ts';
 
 /** Tests a further condition on a formula's values at all points. */
 type Fits = (values: readonly number[]) => boolean;

@@ -1,9 +1,9 @@
 /** Writes polynomials and their quotients as formulas. */
 
-import { literal } from '../../../language/ir/build.js';
-import { operation } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isLiteral } from '../../../language/ir/traverse.js';
+import { literal } from '../../../language/ir/build.ts';
+import { operation } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isLiteral } from '../../../language/ir/traverse.ts';
 
 /** A monomial with a nonzero integer coefficient. */
 export interface PolynomialTerm {

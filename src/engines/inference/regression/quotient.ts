@@ -1,10 +1,10 @@
 /** Fits a sparse rational function with small integer coefficients to sampled values, for the symbolic regression. */
 
-import { symbolic } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { pow } from '../../../numerics/pow.js';
-import { type PolynomialTerm, quotientOf } from './polynomial.js';
-import { ACCURACY, agree, type Samples } from './samples.js';
+import { symbolic } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { type PolynomialTerm, quotientOf } from './polynomial.ts';
+import { ACCURACY, agree, type Samples } from './samples.ts';
 
 /** A formula and its size, in which each variable and each number counts 1. */
 export interface Candidate {

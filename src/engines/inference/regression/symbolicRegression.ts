@@ -6,15 +6,15 @@
  * a formula is roughly its number of symbols and numerals.
  */
 
-import { literal } from '../../../language/ir/build.js';
-import { operation, symbolic } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { pow } from '../../../numerics/pow.js';
-import { FormulaTable } from './formulaTable.js';
-import { combineTwo, combineWithFactor } from './meetInTheMiddle.js';
-import { type Candidate, quotientFor } from './quotient.js';
-import { ACCURACY, among, type Samples, without } from './samples.js';
-import { valuesAt } from './trees.js';
+import { literal } from '../../../language/ir/build.ts';
+import { operation, symbolic } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { FormulaTable } from './formulaTable.ts';
+import { combineTwo, combineWithFactor } from './meetInTheMiddle.ts';
+import { type Candidate, quotientFor } from './quotient.ts';
+import { ACCURACY, among, type Samples, without } from './samples.ts';
+import { valuesAt } from './trees.ts';
 
 /** A transformation of the values to which a formula is fitted, with its inverse. */
 interface Transform {
@@ -64,12 +64,11 @@ export class FormulaFinder {
   private readonly all: readonly number[];
   private readonly k: number;
   private readonly transforms: readonly Transform[];
+  private readonly longest;
 
   /** @param longest - The largest formula size. A smaller one needs a smaller table. */
-  constructor(
-    samples: Samples,
-    private readonly longest = LONGEST,
-  ) {
+  constructor(samples: Samples, longest = LONGEST) {
+    this.longest = longest;
     const steps = samples.variables.indexOf('k');
     // If k is 1 at all points, it cannot be distinguished from the number 1.
     this.samples = steps >= 0 && samples.points.every((point) => point[steps] === 1) ? without(samples, 'k') : samples;

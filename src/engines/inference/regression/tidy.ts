@@ -3,13 +3,13 @@
  * variables of that function, called atoms, are the symbols and subexpressions such as sqrt(k) or rho^k.
  */
 
-import { minOf } from '../../../common/arrays.js';
-import { literal } from '../../../language/ir/build.js';
-import { freeSymbols, numeralValue, operation, withValue } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { hasSameShape } from '../../../language/ir/shape.js';
-import { constantIndex, isApply, isLiteral } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
+import { minOf } from '../../../common/arrays.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { freeSymbols, numeralValue, operation, withValue } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { hasSameShape } from '../../../language/ir/shape.ts';
+import { constantIndex, isApply, isLiteral } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
 import {
   add,
   constant,
@@ -22,8 +22,8 @@ import {
   type Polynomial,
   TooLargeError,
   term,
-} from '../../../numerics/exact/polynomial.js';
-import { type PolynomialTerm, quotientOf } from './polynomial.js';
+} from '../../../numerics/exact/polynomial.ts';
+import { type PolynomialTerm, quotientOf } from './polynomial.ts';
 
 interface RationalFunction {
   readonly numerator: Polynomial;
@@ -96,9 +96,12 @@ function merged(part: Expr): Expr {
 class Algebra {
   /** The variables, and the subexpressions that are not arithmetic. */
   private readonly atoms: Expr[] = [];
+  private readonly keepsSums: boolean;
 
   /** @param keepsSums - Whether a sum that is a factor stays unexpanded, as in (1 - r)*h. */
-  constructor(private readonly keepsSums: boolean) {}
+  constructor(keepsSums: boolean) {
+    this.keepsSums = keepsSums;
+  }
 
   simplified(tree: Expr): Expr | undefined {
     try {

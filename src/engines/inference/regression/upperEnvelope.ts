@@ -1,11 +1,11 @@
 /** Finds a simple upper bound on values for which there is no exact formula. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { literal } from '../../../language/ir/build.js';
-import { operation, symbolic } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { pow } from '../../../numerics/pow.js';
-import { ACCURACY } from './samples.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { operation, symbolic } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { ACCURACY } from './samples.ts';
 
 /** A formula in k that is at least the values, and its largest ratio to them. */
 export interface UpperEnvelope {

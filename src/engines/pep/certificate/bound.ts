@@ -3,10 +3,10 @@
  * the value of a semidefinite program (SDP), which `FormulatedPep` holds together with the claim's bound.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { compile, freeSymbols } from '../../../language/ir/formula.js';
-import { claimNumber } from '../../../model/simulation/cases/userTestCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { compile, freeSymbols } from '../../../language/ir/formula.ts';
+import { claimNumber } from '../../../model/simulation/cases/userTestCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 import {
   absolute,
   compared,
@@ -19,9 +19,9 @@ import {
   type Rational,
   times,
   toNumber,
-} from '../../../numerics/exact/rational.js';
-import { rationals } from '../../../numerics/exact/rationalLinearAlgebra.js';
-import type { FormulatedPep } from '../formulate.js';
+} from '../../../numerics/exact/rational.ts';
+import { rationals } from '../../../numerics/exact/rationalLinearAlgebra.ts';
+import type { FormulatedPep } from '../formulate.ts';
 
 /** The relative accuracy to which a certificate confirms the bound of a claim. */
 export const WITHIN = 1e-6;

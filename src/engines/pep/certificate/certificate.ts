@@ -3,9 +3,9 @@
  * worst case, over a Gram matrix G and free scalars, and rational multipliers that prove an upper bound on its value.
  */
 
-import { isZero, type Rational, read, toNumber, written } from '../../../numerics/exact/rational.js';
-import type { ExactForm, ExactProgram } from '../../../numerics/sdp/exact/exactProgram.js';
-import type { DualProof } from './verify.js';
+import { isZero, type Rational, read, toNumber, written } from '../../../numerics/exact/rational.ts';
+import type { ExactForm, ExactProgram } from '../../../numerics/sdp/exact/exactProgram.ts';
+import type { DualProof } from './verify.ts';
 
 /** The schema of a certificate as JSON. Fields may be added, but never renamed or removed. */
 export const CERTIFICATE_SCHEMA = 'boundlab/certificate@1';

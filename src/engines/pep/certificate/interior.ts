@@ -8,14 +8,14 @@
  */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
-import { maxOf } from '../../../common/arrays.js';
-import { dot } from '../../../numerics/dot.js';
-import { toNumber } from '../../../numerics/exact/rational.js';
-import { leastNorm } from '../../../numerics/leastNorm.js';
-import type { DualFace } from '../../../numerics/sdp/exact/facialReduction.js';
-import type { LinearForm, Sdp, Solution } from '../../../numerics/sdp/sdp.js';
-import { slackOf } from '../../../numerics/sdp/slack.js';
-import { solved } from '../gram/solved.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { dot } from '../../../numerics/dot.ts';
+import { toNumber } from '../../../numerics/exact/rational.ts';
+import { leastNorm } from '../../../numerics/leastNorm.ts';
+import type { DualFace } from '../../../numerics/sdp/exact/facialReduction.ts';
+import type { LinearForm, Sdp, Solution } from '../../../numerics/sdp/sdp.ts';
+import { slackOf } from '../../../numerics/sdp/slack.ts';
+import { solved } from '../gram/solved.ts';
 
 /** The terms of S_ii may cancel. Its size is taken to be at least this fraction of the sum of their absolute values. */
 const LEAST = 1e-2;

@@ -6,19 +6,19 @@
  * first blended with an interior point (`interior.ts`), which raises the bound slightly.
  */
 
-import { compared, exactly, type Rational, roundedUp, toNumber, ZERO } from '../../../numerics/exact/rational.js';
-import { pow } from '../../../numerics/pow.js';
-import { exactProgram } from '../../../numerics/sdp/exact/exactData.js';
-import type { ExactProgram } from '../../../numerics/sdp/exact/exactProgram.js';
-import { dualFace } from '../../../numerics/sdp/exact/facialReduction.js';
-import type { SparseVector } from '../../../numerics/sdp/exact/recessions.js';
-import { restored } from '../../../numerics/sdp/exact/restoreFeasibility.js';
-import type { LinearForm, Sdp, Solution } from '../../../numerics/sdp/sdp.js';
-import { centralMultipliers } from '../../../numerics/sdp/solve.js';
-import { solved } from '../gram/solved.js';
-import { interiorOf } from './interior.js';
-import { refineMultipliers } from './refineMultipliers.js';
-import { type DualProof, type DualVerification, upperOf, verify } from './verify.js';
+import { compared, exactly, type Rational, roundedUp, toNumber, ZERO } from '../../../numerics/exact/rational.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { exactProgram } from '../../../numerics/sdp/exact/exactData.ts';
+import type { ExactProgram } from '../../../numerics/sdp/exact/exactProgram.ts';
+import { dualFace } from '../../../numerics/sdp/exact/facialReduction.ts';
+import type { SparseVector } from '../../../numerics/sdp/exact/recessions.ts';
+import { restored } from '../../../numerics/sdp/exact/restoreFeasibility.ts';
+import type { LinearForm, Sdp, Solution } from '../../../numerics/sdp/sdp.ts';
+import { centralMultipliers } from '../../../numerics/sdp/solve.ts';
+import { solved } from '../gram/solved.ts';
+import { interiorOf } from './interior.ts';
+import { refineMultipliers } from './refineMultipliers.ts';
+import { type DualProof, type DualVerification, upperOf, verify } from './verify.ts';
 
 /** An SDP with multipliers that prove an upper bound on its value. */
 export interface ProvedProgram {

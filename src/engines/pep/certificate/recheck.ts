@@ -3,17 +3,17 @@
  * performance estimation problem (PEP), and multipliers that prove an upper bound on its value.
  */
 
-import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
-import type { Library } from '../../../model/simulation/setup/registry.js';
-import { theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { exactProgram } from '../../../numerics/sdp/exact/exactData.js';
-import { pose } from '../formulate.js';
-import { type BoundComparison, comparison } from './bound.js';
-import { describeCertificate, MalformedCertificate, readCertificate } from './certificate.js';
-import { SEVERAL_TERMS } from './certify.js';
-import { difference } from './sameProgram.js';
-import { statementOf } from './statement.js';
-import { verify } from './verify.js';
+import { BoundlabError, UnsupportedError } from '../../../common/errors.ts';
+import type { Library } from '../../../model/simulation/setup/registry.ts';
+import { theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { exactProgram } from '../../../numerics/sdp/exact/exactData.ts';
+import { pose } from '../formulate.ts';
+import { type BoundComparison, comparison } from './bound.ts';
+import { describeCertificate, MalformedCertificate, readCertificate } from './certificate.ts';
+import { SEVERAL_TERMS } from './certify.ts';
+import { difference } from './sameProgram.ts';
+import { statementOf } from './statement.ts';
+import { verify } from './verify.ts';
 
 /** The result of verifying a certificate. */
 export interface VerificationResult {

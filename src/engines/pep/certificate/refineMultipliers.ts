@@ -4,10 +4,10 @@
  */
 
 import { Matrix } from 'ml-matrix';
-import { hypotOf, maxOf } from '../../../common/arrays.js';
-import { toNumber } from '../../../numerics/exact/rational.js';
-import { leastNorm } from '../../../numerics/leastNorm.js';
-import type { Equation } from '../../../numerics/sdp/exact/facialReduction.js';
+import { hypotOf, maxOf } from '../../../common/arrays.ts';
+import { toNumber } from '../../../numerics/exact/rational.ts';
+import { leastNorm } from '../../../numerics/leastNorm.ts';
+import type { Equation } from '../../../numerics/sdp/exact/facialReduction.ts';
 
 /** The rounds of iterative refinement. */
 const ROUNDS = 3;

@@ -1,7 +1,7 @@
 /** Compares the SDP in a certificate with the SDP of its theorem. */
 
-import { absolute, compared, minus, plus, type Rational, times, ZERO } from '../../../numerics/exact/rational.js';
-import type { ExactForm, ExactProgram } from '../../../numerics/sdp/exact/exactProgram.js';
+import { absolute, compared, minus, plus, type Rational, times, ZERO } from '../../../numerics/exact/rational.ts';
+import type { ExactForm, ExactProgram } from '../../../numerics/sdp/exact/exactProgram.ts';
 
 /** Describes a difference between two SDPs that the tolerance does not cover, or returns undefined if there is none. */
 export function difference(certified: ExactProgram, expected: ExactProgram, tolerance: Rational): string | undefined {

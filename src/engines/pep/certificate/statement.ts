@@ -1,12 +1,12 @@
 /** Describes the worst case that a formulated PEP stands for, as its certificate states it. */
 
-import { formulaText } from '../../../language/print/formula.js';
-import { claimNumber } from '../../../model/simulation/cases/userTestCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import type { FormulatedPep } from '../formulate.js';
-import { readClaim } from '../query/readClaim.js';
-import { STARTS } from '../query/symbols.js';
-import type { CertificateStatement } from './certificate.js';
+import { formulaText } from '../../../language/print/formula.ts';
+import { claimNumber } from '../../../model/simulation/cases/userTestCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import type { FormulatedPep } from '../formulate.ts';
+import { readClaim } from '../query/readClaim.ts';
+import { STARTS } from '../query/symbols.ts';
+import type { CertificateStatement } from './certificate.ts';
 
 /**
  * The convention on subgradients that a certificate states: each point has one subgradient, which is fixed in advance.

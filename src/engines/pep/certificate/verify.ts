@@ -8,7 +8,7 @@
  * A program has the `order` of G and the number of `free` scalars. A form lists its coefficients in `gram` and `free`.
  */
 
-import { indefiniteRow } from '../../../numerics/exact/ldl.js';
+import { indefiniteRow } from '../../../numerics/exact/ldl.ts';
 import {
   absolute,
   commonDenominator,
@@ -20,8 +20,8 @@ import {
   times,
   wholeTimes,
   ZERO,
-} from '../../../numerics/exact/rational.js';
-import type { ExactForm, ExactProgram } from '../../../numerics/sdp/exact/exactProgram.js';
+} from '../../../numerics/exact/rational.ts';
+import type { ExactForm, ExactProgram } from '../../../numerics/sdp/exact/exactProgram.ts';
 
 /** Multipliers that prove an upper bound on the value of a program. */
 export interface DualProof {

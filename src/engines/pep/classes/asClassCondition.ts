@@ -1,10 +1,10 @@
 /** Recognizes a written-out condition for which a function class has stronger interpolation conditions. */
 
-import { isVariable } from '../../../language/ir/traverse.js';
-import { conditionAssumption, isCondition, type Requirement } from '../../../model/problems/assumption.js';
-import { mapConditionIn } from '../../../model/problems/conditions/linearMaps.js';
-import { match } from '../../../model/problems/conditions/matching.js';
-import { FUNCTION_CLASSES } from './functions.js';
+import { isVariable } from '../../../language/ir/traverse.ts';
+import { conditionAssumption, isCondition, type Requirement } from '../../../model/problems/assumption.ts';
+import { mapConditionIn } from '../../../model/problems/conditions/linearMaps.ts';
+import { match } from '../../../model/problems/conditions/matching.ts';
+import { FUNCTION_CLASSES } from './functions.ts';
 
 const conditionOf = (text: string) => conditionAssumption(text).holds![0];
 

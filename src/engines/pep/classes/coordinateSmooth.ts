@@ -1,9 +1,9 @@
 /** Convex functions that are smooth along blocks of coordinates, for the analysis of coordinate descent. */
 
-import type { Affine } from '../gram/affine.js';
-import { minus } from '../gram/gramVector.js';
-import type { FunctionClass, InterpolationConditions, InterpolationPoint } from './functionClass.js';
-import { definition } from './inequalities.js';
+import type { Affine } from '../gram/affine.ts';
+import { minus } from '../gram/gramVector.ts';
+import type { FunctionClass, InterpolationConditions, InterpolationPoint } from './functionClass.ts';
+import { definition } from './inequalities.ts';
 
 /**
  * Functions with f - mu/2 ||.||^2 convex and smooth with constant L - mu along each of n orthogonal blocks: for each

@@ -10,10 +10,10 @@
  * The formula that is evaluated is in `model/library/interpolation.ts`, which the proofs use too.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { Affine } from '../gram/affine.js';
-import type { InterpolationConditions } from './functionClass.js';
-import { definition, derived } from './inequalities.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { Affine } from '../gram/affine.ts';
+import type { InterpolationConditions } from './functionClass.ts';
+import { definition, derived } from './inequalities.ts';
 
 /**
  * Returns the conditions for curvatures in [mu, L], with a finite L. They also hold for a negative mu, because

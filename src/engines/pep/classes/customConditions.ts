@@ -5,18 +5,18 @@
  * form in the Gram matrix and the function values, and so a constraint of the performance estimation problem (PEP).
  */
 
-import { START } from '../../../language/check/condition.js';
-import type { Expr, Primitive } from '../../../language/ir/nodes.js';
-import { isApply, isQuery, subexpressions } from '../../../language/ir/traverse.js';
-import { type AssumedCondition, type Assumption, conditionsOf } from '../../../model/problems/assumption.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import { CompiledCondition } from '../../../model/simulation/compile/condition.js';
-import { frameOf } from '../../../model/simulation/compile/frame.js';
-import { seededStreams } from '../../../numerics/random.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { Affine, comparable, inside, simple } from '../gram/affine.js';
-import { type GramSpace, gramSpace } from '../gram/gramSpace.js';
-import type { InterpolationPoint, LabeledForm } from './functionClass.js';
+import { START } from '../../../language/check/condition.ts';
+import type { Expr, Primitive } from '../../../language/ir/nodes.ts';
+import { isApply, isQuery, subexpressions } from '../../../language/ir/traverse.ts';
+import { type AssumedCondition, type Assumption, conditionsOf } from '../../../model/problems/assumption.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import { CompiledCondition } from '../../../model/simulation/compile/condition.ts';
+import { frameOf } from '../../../model/simulation/compile/frame.ts';
+import { seededStreams } from '../../../numerics/random.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { Affine, comparable, inside, simple } from '../gram/affine.ts';
+import { type GramSpace, gramSpace } from '../gram/gramSpace.ts';
+import type { InterpolationPoint, LabeledForm } from './functionClass.ts';
 
 /** The conditions that an assumption adds to those of a function class. */
 export interface CustomConditions {

@@ -25,8 +25,8 @@
  * The first condition excludes them: its left side is 1/2.
  */
 
-import { QuadraticMinorant } from '../functions/quadraticPart.js';
-import type { Affine } from '../gram/affine.js';
+import { QuadraticMinorant } from '../functions/quadraticPart.ts';
+import type { Affine } from '../gram/affine.ts';
 
 /**
  * A point at which a function was queried. The point and the (sub)gradient are coefficients in the Gram basis, and the

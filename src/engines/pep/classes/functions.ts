@@ -9,13 +9,13 @@
  * `curvature.ts` shows the inequality for any mu. `each` adds a condition at single points, such as |g_i| <= G.
  */
 
-import { Affine } from '../gram/affine.js';
-import { coordinateSmoothConvex, coordinateSmoothStronglyConvex } from './coordinateSmooth.js';
-import { curvatureAbove, curvatureBetween } from './curvature.js';
-import type { FunctionClass, InterpolationConditions } from './functionClass.js';
-import { explicitBoundedIndicator, explicitIndicator } from './indicator.js';
-import { definition } from './inequalities.js';
-import { quadraticBetween } from './quadraticBetween.js';
+import { Affine } from '../gram/affine.ts';
+import { coordinateSmoothConvex, coordinateSmoothStronglyConvex } from './coordinateSmooth.ts';
+import { curvatureAbove, curvatureBetween } from './curvature.ts';
+import type { FunctionClass, InterpolationConditions } from './functionClass.ts';
+import { explicitBoundedIndicator, explicitIndicator } from './indicator.ts';
+import { definition } from './inequalities.ts';
+import { quadraticBetween } from './quadraticBetween.ts';
 
 const gradientsAtMost = (G: number): Pick<InterpolationConditions, 'each'> => ({
   each: (a) => [{ form: definition('lipschitz', { G })(a), is: '<=', label: 'Lipschitz' }],

@@ -3,12 +3,12 @@
  * property of a function, such as 'smooth', with the values of its constants.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { isCondition } from '../../../model/problems/assumption.js';
-import type { Facts } from '../../../model/problems/facts.js';
-import { Affine } from '../gram/affine.js';
-import type { CustomConditions } from './customConditions.js';
-import type { FunctionClass, InterpolationConditions } from './functionClass.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { isCondition } from '../../../model/problems/assumption.ts';
+import type { Facts } from '../../../model/problems/facts.ts';
+import { Affine } from '../gram/affine.ts';
+import type { CustomConditions } from './customConditions.ts';
+import type { FunctionClass, InterpolationConditions } from './functionClass.ts';
 
 /** A class with its constants. */
 export interface Chosen {

@@ -1,9 +1,9 @@
 /** Feasible sets, which a PEP represents by their indicator functions. */
 
-import { Affine } from '../gram/affine.js';
-import type { FunctionClass, InterpolationConditions } from './functionClass.js';
-import { definition, derived } from './inequalities.js';
-import { onPairs } from './operators.js';
+import { Affine } from '../gram/affine.ts';
+import type { FunctionClass, InterpolationConditions } from './functionClass.ts';
+import { definition, derived } from './inequalities.ts';
+import { onPairs } from './operators.ts';
 
 /** Indicators of closed convex sets: 0 at points of the set, with normal vectors as subgradients. */
 const indicator: FunctionClass = {

@@ -5,16 +5,16 @@
  * A form is an affine function of the Gram matrix and the function values.
  */
 
-import { memoizeByText } from '../../../common/lazy.js';
-import { checkCondition } from '../../../language/check/condition.js';
-import { evaluate, notScalar, type Values } from '../../../language/ir/formula.js';
-import type { Expr, Reference } from '../../../language/ir/nodes.js';
-import { contains, isApply, isQuery, isScalar, squaredNormOf } from '../../../language/ir/traverse.js';
-import { assumptions } from '../../../model/library/assumptions.js';
-import { DERIVED_CONDITIONS } from '../../../model/library/interpolation.js';
-import { Affine } from '../gram/affine.js';
-import { minus } from '../gram/gramVector.js';
-import type { InterpolationPoint } from './functionClass.js';
+import { memoizeByText } from '../../../common/lazy.ts';
+import { checkCondition } from '../../../language/check/condition.ts';
+import { evaluate, notScalar, type Values } from '../../../language/ir/formula.ts';
+import type { Expr, Reference } from '../../../language/ir/nodes.ts';
+import { contains, isApply, isQuery, isScalar, squaredNormOf } from '../../../language/ir/traverse.ts';
+import { assumptions } from '../../../model/library/assumptions.ts';
+import { DERIVED_CONDITIONS } from '../../../model/library/interpolation.ts';
+import { Affine } from '../gram/affine.ts';
+import { minus } from '../gram/gramVector.ts';
+import type { InterpolationPoint } from './functionClass.ts';
 
 /** Returns a form that is at most 0 if the inequality holds for its free points x and y. */
 export type Inequality = (x: InterpolationPoint, y?: InterpolationPoint) => Affine;

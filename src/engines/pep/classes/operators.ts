@@ -1,9 +1,9 @@
 /** The classes of operators. Their interpolation conditions are their definitions at each pair of points. */
 
-import { Affine } from '../gram/affine.js';
-import { minus } from '../gram/gramVector.js';
-import type { FunctionClass, InterpolationConditions } from './functionClass.js';
-import { definition, type Inequality } from './inequalities.js';
+import { Affine } from '../gram/affine.ts';
+import { minus } from '../gram/gramVector.ts';
+import type { FunctionClass, InterpolationConditions } from './functionClass.ts';
+import { definition, type Inequality } from './inequalities.ts';
 
 /** Imposes inequalities that are symmetric in their two points. */
 export const onPairs =

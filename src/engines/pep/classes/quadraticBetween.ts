@@ -1,9 +1,9 @@
 /** The interpolation conditions of quadratics whose Hessian has its eigenvalues in an interval. */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { Affine } from '../gram/affine.js';
-import { minus, sizeOf, times } from '../gram/gramVector.js';
-import type { Condition, InterpolationConditions, InterpolationPoint } from './functionClass.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { Affine } from '../gram/affine.ts';
+import { minus, sizeOf, times } from '../gram/gramVector.ts';
+import type { Condition, InterpolationConditions, InterpolationPoint } from './functionClass.ts';
 
 /**
  * Returns the conditions for eigenvalues in [mu, L].

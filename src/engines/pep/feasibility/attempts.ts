@@ -3,15 +3,15 @@
  * point of its semidefinite program (SDP), so random runs are substituted into the constraints.
  */
 
-import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
-import { drawTestCase } from '../../../model/simulation/cases/generateTestCase.js';
-import { scenarioCombinations } from '../../../model/simulation/cases/scenarioCombinations.js';
-import { scenarioLabel } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../../numerics/pow.js';
-import { stream } from '../../../numerics/random.js';
-import { embed } from './embed.js';
-import type { Infeasibility } from './unknowns.js';
+import { BoundlabError, UnsupportedError } from '../../../common/errors.ts';
+import { drawTestCase } from '../../../model/simulation/cases/generateTestCase.ts';
+import { scenarioCombinations } from '../../../model/simulation/cases/scenarioCombinations.ts';
+import { scenarioLabel } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { stream } from '../../../numerics/random.ts';
+import { embed } from './embed.ts';
+import type { Infeasibility } from './unknowns.ts';
 
 /** The result of substituting one run into the SDP. */
 export interface Attempt {

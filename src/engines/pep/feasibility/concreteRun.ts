@@ -6,17 +6,17 @@
  * sample path is one outcome of all the noise in a run.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import type { OperatorName } from '../../../model/problems/problem.js';
-import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
-import { pow } from '../../../numerics/pow.js';
-import { stream } from '../../../numerics/random.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { UnknownFunction } from '../functions/unknownFunction.js';
-import { type Displaced, displaced, type InstanceUnits, type NoisePath } from './displaced.js';
-import { plus, type Real, real, vector } from './reals.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import type { OperatorName } from '../../../model/problems/problem.ts';
+import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { stream } from '../../../numerics/random.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { UnknownFunction } from '../functions/unknownFunction.ts';
+import { type Displaced, displaced, type InstanceUnits, type NoisePath } from './displaced.ts';
+import { plus, type Real, real, vector } from './reals.ts';
 
 /** The largest number of sample paths of noise that the PEP models by its moments. */
 const PATHS = 256;
@@ -30,15 +30,21 @@ export class ConcreteRun {
   readonly start: Real;
   /** The minimizer x*, or an arbitrary point if there is none. */
   readonly reference: Real;
+  readonly A: Field;
+  readonly setup: ProblemSetup;
+  readonly units: InstanceUnits;
 
   constructor(
-    readonly A: Field,
-    readonly setup: ProblemSetup,
-    readonly units: InstanceUnits,
+    A: Field,
+    setup: ProblemSetup,
+    units: InstanceUnits,
     plan: Pick<NoisePath, 'seed' | 'sampled' | 'calls'>,
     /** Whether only the first path is run. */
     isProbe = false,
   ) {
+    this.A = A;
+    this.setup = setup;
+    this.units = units;
     const { noise } = setup;
     const problem = setup.problem!;
     if (problem.losses) throw new UnsupportedError('the best decision in hindsight is not available as a point');

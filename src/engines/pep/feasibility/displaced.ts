@@ -3,17 +3,17 @@
  * test its constraints, and on such an instance they also reveal a wrong dependence on the origin or on units.
  */
 
-import { hypotOf } from '../../../common/arrays.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import type { Objective, OperatorName } from '../../../model/problems/problem.js';
-import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
-import { type Interpretation, interpretField } from '../../../model/simulation/setup/interpret.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { pow } from '../../../numerics/pow.js';
-import { stream } from '../../../numerics/random.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { type Ask, answers, type OracleQuestion, QUESTIONS, questionsTo } from './oracleQueries.js';
-import { lengthOf, plus, type Real, real, vector } from './reals.js';
+import { hypotOf } from '../../../common/arrays.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import type { Objective, OperatorName } from '../../../model/problems/problem.ts';
+import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
+import { type Interpretation, interpretField } from '../../../model/simulation/setup/interpret.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { stream } from '../../../numerics/random.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { type Ask, answers, type OracleQuestion, QUESTIONS, questionsTo } from './oracleQueries.ts';
+import { lengthOf, plus, type Real, real, vector } from './reals.ts';
 
 /** The factors by which function values and lengths are multiplied. */
 export interface InstanceUnits {

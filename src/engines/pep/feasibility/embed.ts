@@ -3,32 +3,32 @@
  * (SDP). The run must satisfy all constraints, and the objective must equal the value that is measured on it.
  */
 
-import { append } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import { dimension, scaleOf } from '../../../language/ir/dimension.js';
-import { preciseField } from '../../../model/simulation/arithmetics.js';
-import { claimNumber } from '../../../model/simulation/cases/userTestCase.js';
-import { trajectory } from '../../../model/simulation/run/trajectory.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { scopeOf } from '../../../model/simulation/setup/symbolValues.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../../numerics/pow.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field } from '../../../numerics/spaces/space.js';
-import { symbolDimensions } from '../../testing/dimensions/units.js';
-import { type FormulatedPep, pose } from '../formulate.js';
-import { TAKEN } from '../functions/polyakStep.js';
-import { SIZE } from '../gram/homogeneous.js';
-import { sidesOf } from '../query/claimSides.js';
-import { readClaim } from '../query/readClaim.js';
-import { COUNT, completed, STARTS, type Symbols } from '../query/symbols.js';
-import { ConcreteRun } from './concreteRun.js';
-import { type InstanceUnits, inAnyArithmetic, TooShort } from './displaced.js';
-import { Evaluation } from './evaluate.js';
-import { listener } from './recordingOracle.js';
-import { type Infeasibility, RecoveredUnknowns } from './unknowns.js';
-import { untilt } from './untilt.js';
+import { append } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { dimension, scaleOf } from '../../../language/ir/dimension.ts';
+import { preciseField } from '../../../model/simulation/arithmetics.ts';
+import { claimNumber } from '../../../model/simulation/cases/userTestCase.ts';
+import { trajectory } from '../../../model/simulation/run/trajectory.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { scopeOf } from '../../../model/simulation/setup/symbolValues.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field } from '../../../numerics/spaces/space.ts';
+import { symbolDimensions } from '../../testing/dimensions/units.ts';
+import { type FormulatedPep, pose } from '../formulate.ts';
+import { TAKEN } from '../functions/polyakStep.ts';
+import { SIZE } from '../gram/homogeneous.ts';
+import { sidesOf } from '../query/claimSides.ts';
+import { readClaim } from '../query/readClaim.ts';
+import { COUNT, completed, STARTS, type Symbols } from '../query/symbols.ts';
+import { ConcreteRun } from './concreteRun.ts';
+import { type InstanceUnits, inAnyArithmetic, TooShort } from './displaced.ts';
+import { Evaluation } from './evaluate.ts';
+import { listener } from './recordingOracle.ts';
+import { type Infeasibility, RecoveredUnknowns } from './unknowns.ts';
+import { untilt } from './untilt.ts';
 
 /** The tolerances, relative to the terms of a sum. The SDP's coefficients are float64 in both cases. */
 const ROUNDING = { float64: 1e-9, precise: 1e-10 };

@@ -6,10 +6,10 @@
  */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
-import { minOf } from '../../../common/arrays.js';
-import type { Constraint, LinearForm } from '../../../numerics/sdp/sdp.js';
-import type { FormulatedPep } from '../formulate.js';
-import type { Infeasibility, RecoveredUnknowns } from './unknowns.js';
+import { minOf } from '../../../common/arrays.ts';
+import type { Constraint, LinearForm } from '../../../numerics/sdp/sdp.ts';
+import type { FormulatedPep } from '../formulate.ts';
+import type { Infeasibility, RecoveredUnknowns } from './unknowns.ts';
 
 /** The Gram matrix and the function values of a run, in the coordinates of an SDP. */
 export class Evaluation {
@@ -20,11 +20,12 @@ export class Evaluation {
   private readonly values: Map<number, number>;
   /** The columns of auxiliary vectors, which express a matrix inequality and correspond to no vector of the run. */
   private readonly auxiliaryColumns: readonly number[];
+  private readonly pep: FormulatedPep;
+  private readonly unknowns: RecoveredUnknowns;
 
-  constructor(
-    private readonly pep: FormulatedPep,
-    private readonly unknowns: RecoveredUnknowns,
-  ) {
+  constructor(pep: FormulatedPep, unknowns: RecoveredUnknowns) {
+    this.pep = pep;
+    this.unknowns = unknowns;
     const { basis, sizes, values, concrete } = unknowns;
     const columns = [...pep.position.keys()];
     this.values = new Map([...values].map(([index, value]) => [index, value / pep.heights[index]]));

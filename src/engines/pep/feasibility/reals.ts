@@ -1,7 +1,7 @@
 /** Concrete vectors in any arithmetic. */
 
-import { hypotOf } from '../../../common/arrays.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
+import { hypotOf } from '../../../common/arrays.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
 
 /** A vector of an instance, by its coordinates. */
 export type Real = readonly Scalar[];

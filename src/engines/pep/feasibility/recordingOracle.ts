@@ -5,17 +5,17 @@
  * pairs, `unknowns.ts` recovers the basis vectors, so that the PEP's constraints can be tested on a real run.
  */
 
-import { UnsupportedError, unsupportedOperation } from '../../../common/errors.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import type { Stream } from '../../../numerics/random.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Listener } from '../formulate.js';
-import type { Functions } from '../functions/functions.js';
-import { inside } from '../gram/affine.js';
-import { asGramVector } from '../gram/gramSpace.js';
-import { type Ask, answers, type OracleQuestion, QUESTIONS, questionsTo } from './oracleQueries.js';
-import { lengthOf, plus, type Real } from './reals.js';
-import type { RecoveredUnknowns } from './unknowns.js';
+import { UnsupportedError, unsupportedOperation } from '../../../common/errors.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Listener } from '../formulate.ts';
+import type { Functions } from '../functions/functions.ts';
+import { inside } from '../gram/affine.ts';
+import { asGramVector } from '../gram/gramSpace.ts';
+import { type Ask, answers, type OracleQuestion, QUESTIONS, questionsTo } from './oracleQueries.ts';
+import { lengthOf, plus, type Real } from './reals.ts';
+import type { RecoveredUnknowns } from './unknowns.ts';
 
 /** Only additive noise and sampled components have sample paths that can be enumerated. */
 const otherNoise = unsupportedOperation('the noise is neither additive nor a sampled component');

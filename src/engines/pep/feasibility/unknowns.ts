@@ -5,13 +5,13 @@
  * linear equation for the basis vectors.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import type { FormulatedPep } from '../formulate.js';
-import { allFunctions } from '../functions/functions.js';
-import type { Affine } from '../gram/affine.js';
-import type { ConcreteRun } from './concreteRun.js';
-import { lengthOf, plus, type Real } from './reals.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { FormulatedPep } from '../formulate.ts';
+import { allFunctions } from '../functions/functions.ts';
+import type { Affine } from '../gram/affine.ts';
+import type { ConcreteRun } from './concreteRun.ts';
+import { lengthOf, plus, type Real } from './reals.ts';
 
 /** A reason why a run is not feasible for an SDP. */
 export interface Infeasibility {
@@ -42,11 +42,12 @@ export class RecoveredUnknowns {
   readonly heights = new Map<number, number>();
   private readonly equations: Equation[] = [];
   private readonly zero: Real;
+  readonly concrete: ConcreteRun;
+  private readonly blocks: number;
 
-  constructor(
-    readonly concrete: ConcreteRun,
-    private readonly blocks: number,
-  ) {
+  constructor(concrete: ConcreteRun, blocks: number) {
+    this.concrete = concrete;
+    this.blocks = blocks;
     this.zero = concrete.start.map(() => concrete.A.of(0));
   }
 

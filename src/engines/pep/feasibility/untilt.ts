@@ -5,10 +5,10 @@
  * `gram/tilt.ts`.
  */
 
-import type { InterpolationPoint } from '../classes/functionClass.js';
-import type { FormulatedPep } from '../formulate.js';
-import { plus } from './reals.js';
-import type { RecoveredUnknowns } from './unknowns.js';
+import type { InterpolationPoint } from '../classes/functionClass.ts';
+import type { FormulatedPep } from '../formulate.ts';
+import { plus } from './reals.ts';
+import type { RecoveredUnknowns } from './unknowns.ts';
 
 /**
  * Moves a linear function from one function to another wherever the SDP takes the gradient of the first at x* to be

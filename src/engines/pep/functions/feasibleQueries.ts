@@ -6,10 +6,10 @@
  * nothing bounds the gradient there.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { minus, same, sizeOf } from '../gram/gramVector.js';
-import type { Premises } from '../query/premises.js';
-import type { Functions } from './functions.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { minus, same, sizeOf } from '../gram/gramVector.ts';
+import type { Premises } from '../query/premises.ts';
+import type { Functions } from './functions.ts';
 
 type Point = readonly number[];
 

@@ -3,15 +3,15 @@
  * performance estimation, an unknown function is one of which only the class is known, such as smooth and convex.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { contains, isApply, isQuery } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { imageIn } from '../../../model/problems/conditions/linearMaps.js';
-import { type Symbols, valueIn } from '../query/symbols.js';
-import type { Summand } from './functions.js';
-import type { LinearMap } from './linearMap.js';
-import type { UnknownFunction } from './unknownFunction.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { contains, isApply, isQuery } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { imageIn } from '../../../model/problems/conditions/linearMaps.ts';
+import { type Symbols, valueIn } from '../query/symbols.ts';
+import type { Summand } from './functions.ts';
+import type { LinearMap } from './linearMap.ts';
+import type { UnknownFunction } from './unknownFunction.ts';
 
 /**
  * Returns each named function, such as (p(x) + f(x))/L, as a sum of functions that have a class.

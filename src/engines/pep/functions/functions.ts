@@ -5,17 +5,17 @@
  * matrix. An `Affine` form is an affine function of that matrix and the function values.
  */
 
-import type { OperatorName } from '../../../model/problems/problem.js';
-import type { Chosen } from '../classes/index.js';
-import type { Affine } from '../gram/affine.js';
-import type { GramVector } from '../gram/gramVector.js';
-import type { InexactGradient } from './inexactGradient.js';
-import type { LinearMap } from './linearMap.js';
-import type { NoisyGradient } from './noisyGradient.js';
-import type { NoNoise } from './noNoise.js';
-import type { PolyakStep } from './polyakStep.js';
-import type { UnknownFunction } from './unknownFunction.js';
-import type { UnknownLosses } from './unknownLosses.js';
+import type { OperatorName } from '../../../model/problems/problem.ts';
+import type { Chosen } from '../classes/index.ts';
+import type { Affine } from '../gram/affine.ts';
+import type { GramVector } from '../gram/gramVector.ts';
+import type { InexactGradient } from './inexactGradient.ts';
+import type { LinearMap } from './linearMap.ts';
+import type { NoisyGradient } from './noisyGradient.ts';
+import type { NoNoise } from './noNoise.ts';
+import type { PolyakStep } from './polyakStep.ts';
+import type { UnknownFunction } from './unknownFunction.ts';
+import type { UnknownLosses } from './unknownLosses.ts';
 
 /** The functions of a problem. Only the class of each is known. */
 export interface Functions {

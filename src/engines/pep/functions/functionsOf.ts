@@ -3,26 +3,26 @@
  * `Premises` holds. Each function gets the class whose interpolation conditions express its assumptions.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Requirement } from '../../../model/problems/assumption.js';
-import { OPERATOR_NAMES, type OperatorName } from '../../../model/problems/problem.js';
-import type { InterpolationPoint } from '../classes/functionClass.js';
-import { convex } from '../classes/functions.js';
-import { type Chosen, chosen } from '../classes/index.js';
-import { SET_CLASSES } from '../classes/indicator.js';
-import { nonexpansive, OPERATOR_CLASSES } from '../classes/operators.js';
-import type { GramSpace } from '../gram/gramSpace.js';
-import { minus } from '../gram/gramVector.js';
-import type { Premises } from '../query/premises.js';
-import { namedSumsOf } from './functionSums.js';
-import type { Functions } from './functions.js';
-import { InexactGradient } from './inexactGradient.js';
-import { LinearMap } from './linearMap.js';
-import { NoisyGradient } from './noisyGradient.js';
-import { type Declared, NoNoise } from './noNoise.js';
-import type { PolyakStep } from './polyakStep.js';
-import { UnknownFunction } from './unknownFunction.js';
-import { UnknownLosses } from './unknownLosses.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Requirement } from '../../../model/problems/assumption.ts';
+import { OPERATOR_NAMES, type OperatorName } from '../../../model/problems/problem.ts';
+import type { InterpolationPoint } from '../classes/functionClass.ts';
+import { convex } from '../classes/functions.ts';
+import { type Chosen, chosen } from '../classes/index.ts';
+import { SET_CLASSES } from '../classes/indicator.ts';
+import { nonexpansive, OPERATOR_CLASSES } from '../classes/operators.ts';
+import type { GramSpace } from '../gram/gramSpace.ts';
+import { minus } from '../gram/gramVector.ts';
+import type { Premises } from '../query/premises.ts';
+import { namedSumsOf } from './functionSums.ts';
+import type { Functions } from './functions.ts';
+import { InexactGradient } from './inexactGradient.ts';
+import { LinearMap } from './linearMap.ts';
+import { NoisyGradient } from './noisyGradient.ts';
+import { type Declared, NoNoise } from './noNoise.ts';
+import type { PolyakStep } from './polyakStep.ts';
+import { UnknownFunction } from './unknownFunction.ts';
+import { UnknownLosses } from './unknownLosses.ts';
 
 /** The properties that a mean inherits from its terms. */
 const AVERAGED = new Set(['convex', 'strongly-convex', 'weakly-convex', 'smooth', 'lipschitz', 'quadratic']);

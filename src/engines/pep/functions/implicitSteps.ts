@@ -7,9 +7,9 @@
  * A `Summand` is a function, `part`, with a weight. `part.solution` is its interpolation point (x, g, f) at x*.
  */
 
-import { type GramSpace, point } from '../gram/gramSpace.js';
-import { accumulate, type GramVector, sameVector, sizeOf } from '../gram/gramVector.js';
-import type { Summand } from './functions.js';
+import { type GramSpace, point } from '../gram/gramSpace.ts';
+import { accumulate, type GramVector, sameVector, sizeOf } from '../gram/gramVector.ts';
+import type { Summand } from './functions.ts';
 
 interface Step {
   readonly summands: readonly Summand[];
@@ -27,8 +27,11 @@ const CLOSE = 0.1;
 export class ImplicitSteps {
   private readonly steps: Step[] = [];
   private readonly stationaryPoints: Step[] = [];
+  private readonly space: GramSpace;
 
-  constructor(private readonly space: GramSpace) {}
+  constructor(space: GramSpace) {
+    this.space = space;
+  }
 
   /** Returns the point `to` = from - sum of weight*g, where each g is a new subgradient of its function at `to`. */
   take(from: GramVector, summands: readonly Summand[]): GramVector {

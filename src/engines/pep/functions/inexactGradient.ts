@@ -3,13 +3,13 @@
  * the Gram matrix, and the facts are the assumed properties of the oracle with their constants.
  */
 
-import { hypotOf, minOf } from '../../../common/arrays.js';
-import type { Facts } from '../../../model/problems/facts.js';
-import type { Noise } from '../../../model/problems/problem.js';
-import type { Condition } from '../classes/functionClass.js';
-import { Affine } from '../gram/affine.js';
-import type { GramSpace } from '../gram/gramSpace.js';
-import { minus } from '../gram/gramVector.js';
+import { hypotOf, minOf } from '../../../common/arrays.ts';
+import type { Facts } from '../../../model/problems/facts.ts';
+import type { Noise } from '../../../model/problems/problem.ts';
+import type { Condition } from '../classes/functionClass.ts';
+import { Affine } from '../gram/affine.ts';
+import type { GramSpace } from '../gram/gramSpace.ts';
+import { minus } from '../gram/gramVector.ts';
 
 /** A gradient, and the direction that the oracle returned for it. */
 interface Answer {
@@ -23,11 +23,13 @@ interface Answer {
  */
 export class InexactGradient {
   private readonly answers: Answer[] = [];
+  private readonly relative: number | undefined;
+  private readonly absolute: number | undefined;
 
-  private constructor(
-    private readonly relative: number | undefined,
-    private readonly absolute: number | undefined,
-  ) {}
+  private constructor(relative: number | undefined, absolute: number | undefined) {
+    this.relative = relative;
+    this.absolute = absolute;
+  }
 
   /** Returns the oracle that some facts describe, if one of them bounds an error. */
   static of(facts: Facts): InexactGradient | undefined {

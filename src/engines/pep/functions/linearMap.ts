@@ -6,12 +6,12 @@
  * front, the coefficient of x*, which `slice(1)` removes.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { MapCondition } from '../../../model/problems/conditions/linearMaps.js';
-import type { Condition } from '../classes/functionClass.js';
-import { Affine } from '../gram/affine.js';
-import type { GramSpace } from '../gram/gramSpace.js';
-import { accumulate, type GramVector, times } from '../gram/gramVector.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { MapCondition } from '../../../model/problems/conditions/linearMaps.ts';
+import type { Condition } from '../classes/functionClass.ts';
+import { Affine } from '../gram/affine.ts';
+import type { GramSpace } from '../gram/gramSpace.ts';
+import { accumulate, type GramVector, times } from '../gram/gramVector.ts';
 
 /** The assumed properties of a linear map, each with its constant. */
 export type MapProperties = Readonly<Partial<Record<MapCondition['property'], number>>>;
@@ -40,12 +40,12 @@ export class LinearMap {
   private readonly norm: number;
   /** The smallest eigenvalue of a symmetric map, and otherwise -s. */
   private readonly least: number;
+  readonly symbol: string;
+  private readonly space: GramSpace;
 
-  constructor(
-    readonly symbol: string,
-    { bounded, skew, symmetric, above }: MapProperties,
-    private readonly space: GramSpace,
-  ) {
+  constructor(symbol: string, { bounded, skew, symmetric, above }: MapProperties, space: GramSpace) {
+    this.symbol = symbol;
+    this.space = space;
     if (bounded === undefined)
       throw new UnsupportedError(`the linear map ${symbol} has no norm bound, such as |${symbol}*x| <= s*|x|`);
     if (skew && symmetric)

@@ -3,13 +3,13 @@
  * the basis of the Gram matrix.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Condition } from '../classes/functionClass.js';
-import { Affine } from '../gram/affine.js';
-import type { GramSpace } from '../gram/gramSpace.js';
-import { accumulate, type GramVector, times } from '../gram/gramVector.js';
-import { type Functions, type Summand, summandsOf } from './functions.js';
-import type { UnknownFunction } from './unknownFunction.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Condition } from '../classes/functionClass.ts';
+import { Affine } from '../gram/affine.ts';
+import type { GramSpace } from '../gram/gramSpace.ts';
+import { accumulate, type GramVector, times } from '../gram/gramVector.ts';
+import { type Functions, type Summand, summandsOf } from './functions.ts';
+import type { UnknownFunction } from './unknownFunction.ts';
 
 /** A function `part` whose gradient at x* is the basis vector number `slope`, and the function `by` that cancels it. */
 export interface Balanced {

@@ -1,8 +1,8 @@
 /** The noise-free special case of a stochastic theorem, for which a counterexample can be constructed. */
 
-import type { Noise } from '../../../model/problems/problem.js';
-import { NO_NOISE_SCENARIO } from '../../../model/problems/scenario.js';
-import type { NamedInstance } from '../../../model/simulation/setup/testCase.js';
+import type { Noise } from '../../../model/problems/problem.ts';
+import { NO_NOISE_SCENARIO } from '../../../model/problems/scenario.ts';
+import type { NamedInstance } from '../../../model/simulation/setup/testCase.ts';
 
 /**
  * The value that the theorem's noise level gets although there is no noise: 0, or 1 if the theorem divides by it, as a

@@ -3,11 +3,11 @@
  * coefficients in the basis of the Gram matrix, and the facts are the assumed properties with their constants.
  */
 
-import type { Facts } from '../../../model/problems/facts.js';
-import type { Condition } from '../classes/functionClass.js';
-import { Affine } from '../gram/affine.js';
-import type { GramSpace } from '../gram/gramSpace.js';
-import { accumulate, type GramVector } from '../gram/gramVector.js';
+import type { Facts } from '../../../model/problems/facts.ts';
+import type { Condition } from '../classes/functionClass.ts';
+import { Affine } from '../gram/affine.ts';
+import type { GramSpace } from '../gram/gramSpace.ts';
+import { accumulate, type GramVector } from '../gram/gramVector.ts';
 
 /**
  * A gradient plus zero-mean noise with bounded variance or second moment. Inner products stand for their expectations,
@@ -18,11 +18,13 @@ export class NoisyGradient {
   private certain?: GramSpace['size'];
   /** The noise of each sample, with the basis vectors that were determined when it was drawn. */
   private readonly samples: { readonly error: readonly number[]; readonly past: Set<number> }[] = [];
+  private readonly variance: number | undefined;
+  private readonly secondMoment: number | undefined;
 
-  private constructor(
-    private readonly variance: number | undefined,
-    private readonly secondMoment: number | undefined,
-  ) {}
+  private constructor(variance: number | undefined, secondMoment: number | undefined) {
+    this.variance = variance;
+    this.secondMoment = secondMoment;
+  }
 
   /** Returns the noise that some facts describe, if they describe any. */
   static of(facts: Facts): NoisyGradient | undefined {

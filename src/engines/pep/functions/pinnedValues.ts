@@ -3,9 +3,9 @@
  * function of the problem's variables, and its `free` part has the coefficients of the scalar ones.
  */
 
-import type { Condition } from '../classes/functionClass.js';
-import { Affine } from '../gram/affine.js';
-import type { UnknownFunction } from './unknownFunction.js';
+import type { Condition } from '../classes/functionClass.ts';
+import { Affine } from '../gram/affine.ts';
+import type { UnknownFunction } from './unknownFunction.ts';
 
 /**
  * Fixes the first value of a function at 0 if only differences of its values matter. Otherwise the solution would not

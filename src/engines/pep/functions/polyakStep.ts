@@ -1,10 +1,10 @@
 /** Models one step with the Polyak step size in a performance estimation problem (PEP). */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Condition } from '../classes/functionClass.js';
-import { Affine } from '../gram/affine.js';
-import { type GramVector, sameVector } from '../gram/gramVector.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Condition } from '../classes/functionClass.ts';
+import { Affine } from '../gram/affine.ts';
+import { type GramVector, sameVector } from '../gram/gramVector.ts';
 
 /** The symbol of the step size, in claims and in `--set`. */
 export const TAKEN = 'taken';
@@ -17,17 +17,20 @@ export const TAKEN = 'taken';
  */
 export class PolyakStep {
   private step?: { readonly from: GramVector; readonly length: number };
+  private readonly given: number | undefined;
+  private readonly isInClaim: boolean;
+  private readonly within;
 
   /**
    * @param given - The step size, if the caller fixes it.
    * @param isInClaim - Whether the claim uses the step size. Then it holds for any value, and a default can be chosen.
    * @param within - The position of that default among the possible step sizes, from 0 to 1.
    */
-  constructor(
-    private readonly given: number | undefined,
-    private readonly isInClaim: boolean,
-    private readonly within = 0.5,
-  ) {}
+  constructor(given: number | undefined, isInClaim: boolean, within = 0.5) {
+    this.given = given;
+    this.isInClaim = isInClaim;
+    this.within = within;
+  }
 
   /** The step size, if a step was taken. */
   get stepSize(): number | undefined {

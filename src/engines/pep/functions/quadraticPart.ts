@@ -1,7 +1,7 @@
 /** Subtracts the known quadratic part of a strongly convex function, which keeps the PEP well conditioned. */
 
-import { Affine } from '../gram/affine.js';
-import { type GramVector, minus, sizeOf } from '../gram/gramVector.js';
+import { Affine } from '../gram/affine.ts';
+import { type GramVector, minus, sizeOf } from '../gram/gramVector.ts';
 
 /** A point with its gradient and function value. */
 interface Triple {
@@ -16,10 +16,13 @@ interface Triple {
  * rounding next to the whole function when mu is close to L.
  */
 export class QuadraticMinorant {
-  constructor(
-    readonly mu: number,
-    private readonly touched: Triple,
-  ) {}
+  readonly mu: number;
+  private readonly touched: Triple;
+
+  constructor(mu: number, touched: Triple) {
+    this.mu = mu;
+    this.touched = touched;
+  }
 
   /** Returns the approximate distance of a point from the point of tangency. */
   reach(x: readonly number[]): number {

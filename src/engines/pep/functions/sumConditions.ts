@@ -3,11 +3,11 @@
  * terms, such as the strong convexity of a mean of convex functions.
  */
 
-import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.js';
-import { Affine } from '../gram/affine.js';
-import type { GramSpace } from '../gram/gramSpace.js';
-import { accumulate, type GramVector, same } from '../gram/gramVector.js';
-import { type Functions, type Summand, summandsOf } from './functions.js';
+import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.ts';
+import { Affine } from '../gram/affine.ts';
+import type { GramSpace } from '../gram/gramSpace.ts';
+import { accumulate, type GramVector, same } from '../gram/gramVector.ts';
+import { type Functions, type Summand, summandsOf } from './functions.ts';
 
 /** Why the worst case is then only an upper bound. */
 export const SUM_RELAXATION =

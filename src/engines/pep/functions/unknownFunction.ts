@@ -6,12 +6,12 @@
  * split off, and the new variables describe only the remainder (`quadraticPart.ts`).
  */
 
-import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.js';
-import type { Chosen } from '../classes/index.js';
-import { Affine } from '../gram/affine.js';
-import { type GramSpace, point } from '../gram/gramSpace.js';
-import { accumulate, type GramVector, sameAs } from '../gram/gramVector.js';
-import { QuadraticMinorant } from './quadraticPart.js';
+import { type Condition, conditionsOf, type InterpolationPoint } from '../classes/functionClass.ts';
+import type { Chosen } from '../classes/index.ts';
+import { Affine } from '../gram/affine.ts';
+import { type GramSpace, point } from '../gram/gramSpace.ts';
+import { accumulate, type GramVector, sameAs } from '../gram/gramVector.ts';
+import { QuadraticMinorant } from './quadraticPart.ts';
 
 const ZERO: readonly number[] = [];
 
@@ -19,12 +19,15 @@ const ZERO: readonly number[] = [];
 export class UnknownFunction {
   readonly points: InterpolationPoint[] = [];
   private readonly chosenByOracle = new Set<InterpolationPoint>();
+  readonly symbol: string;
+  readonly chosen: Chosen;
+  private readonly space: GramSpace;
 
-  constructor(
-    readonly symbol: string,
-    readonly chosen: Chosen,
-    private readonly space: GramSpace,
-  ) {}
+  constructor(symbol: string, chosen: Chosen, space: GramSpace) {
+    this.symbol = symbol;
+    this.chosen = chosen;
+    this.space = space;
+  }
 
   /**
    * Returns the oracle's result at a point, which is the same for a repeated query. In a nonsmooth class, it may differ

@@ -1,13 +1,13 @@
 /** Models the losses of online convex optimization in a performance estimation problem. */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Facts } from '../../../model/problems/facts.js';
-import { convex, convexLipschitz } from '../classes/functions.js';
-import { type Chosen, chosen } from '../classes/index.js';
-import { Affine } from '../gram/affine.js';
-import type { GramSpace } from '../gram/gramSpace.js';
-import type { GramVector } from '../gram/gramVector.js';
-import { UnknownFunction } from './unknownFunction.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Facts } from '../../../model/problems/facts.ts';
+import { convex, convexLipschitz } from '../classes/functions.ts';
+import { type Chosen, chosen } from '../classes/index.ts';
+import { Affine } from '../gram/affine.ts';
+import type { GramSpace } from '../gram/gramSpace.ts';
+import type { GramVector } from '../gram/gramVector.ts';
+import { UnknownFunction } from './unknownFunction.ts';
 
 /** The supported assumptions on the losses and on the feasible set. */
 const SUPPORTED = new Set(['online-losses', 'lipschitz-losses', 'bounded-set']);
@@ -25,11 +25,13 @@ export const COMPARATOR: GramVector = [1];
 export class UnknownLosses {
   private readonly rounds = new Map<number, UnknownFunction>();
   private compared?: number;
+  private readonly space: GramSpace;
+  private readonly of: Chosen;
 
-  constructor(
-    private readonly space: GramSpace,
-    private readonly of: Chosen,
-  ) {}
+  constructor(space: GramSpace, of: Chosen) {
+    this.space = space;
+    this.of = of;
+  }
 
   /** @throws {@link UnsupportedError} if an assumption has no interpolation condition. */
   static from(facts: Facts, declared: readonly string[], space: GramSpace): UnknownLosses {

@@ -5,11 +5,11 @@
  * are expressed. A scalar is a number, an affine form in these variables, or a root or an extremum of such forms.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { float64 } from '../../../numerics/arithmetic.js';
-import { pow } from '../../../numerics/pow.js';
-import type { LinearForm } from '../../../numerics/sdp/sdp.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { float64 } from '../../../numerics/arithmetic.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { LinearForm } from '../../../numerics/sdp/sdp.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
 
 /** The key of the entry (i, j) is i*STRIDE + j, which stays a small integer for the JavaScript engine. */
 const STRIDE = 2 ** 15;
@@ -35,8 +35,11 @@ export interface EditableForm extends LinearForm {
 export class Affine {
   readonly gram = new Map<number, number>();
   readonly free = new Map<number, number>();
+  public constant;
 
-  constructor(public constant = 0) {}
+  constructor(constant = 0) {
+    this.constant = constant;
+  }
 
   /** Returns function value number m. */
   static value(m: number): Affine {
@@ -116,15 +119,22 @@ function increase(terms: Map<number, number>, key: number, by: number): void {
 
 /** The square root of an affine form, such as a norm. Its worst case is computed from that of its square. */
 export class Root {
-  constructor(readonly square: Affine) {}
+  readonly square: Affine;
+
+  constructor(square: Affine) {
+    this.square = square;
+  }
 }
 
 /** The maximum (sign 1) or the minimum (sign -1) of several forms or roots. */
 export class Extreme {
-  constructor(
-    readonly sign: 1 | -1,
-    readonly among: readonly (number | Affine | Root)[],
-  ) {}
+  readonly sign: 1 | -1;
+  readonly among: readonly (number | Affine | Root)[];
+
+  constructor(sign: 1 | -1, among: readonly (number | Affine | Root)[]) {
+    this.sign = sign;
+    this.among = among;
+  }
 
   /** Applies a monotone function to each term. */
   map(apply: (term: number | Affine | Root) => GramScalar, isDecreasing = false): Extreme {
@@ -134,11 +144,15 @@ export class Extreme {
 
 /** The step size of an exact line search, which is known only through the optimality condition that it imposes. */
 export class LineStep {
-  constructor(
-    readonly from: readonly number[],
-    readonly direction: readonly number[],
-    readonly sign = 1,
-  ) {}
+  readonly from: readonly number[];
+  readonly direction: readonly number[];
+  readonly sign;
+
+  constructor(from: readonly number[], direction: readonly number[], sign = 1) {
+    this.from = from;
+    this.direction = direction;
+    this.sign = sign;
+  }
 }
 
 /** A scalar of a symbolic run. It is a plain number if it does not depend on the PEP's variables. */

@@ -6,23 +6,23 @@
  * line search add constraints of their own.
  */
 
-import { MissingOracleError, UnsupportedError } from '../../../common/errors.js';
-import { type Oracle, oracleOf } from '../../../model/problems/oracle.js';
+import { MissingOracleError, UnsupportedError } from '../../../common/errors.ts';
+import { type Oracle, oracleOf } from '../../../model/problems/oracle.ts';
 import type {
   Evaluated,
   SumToMinimize,
   SymbolicProblem,
   WeightedFunction,
-} from '../../../model/problems/oracleDefinition.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Condition } from '../classes/functionClass.js';
-import { type Functions, type Summand, summandsOf, termGradient, termValue } from '../functions/functions.js';
-import { ImplicitSteps } from '../functions/implicitSteps.js';
-import { NoNoise } from '../functions/noNoise.js';
-import type { UnknownFunction } from '../functions/unknownFunction.js';
-import { Affine, comparable, inside, LineStep, numberOf, simple } from './affine.js';
-import { asGramVector, direction, type GramSpace } from './gramSpace.js';
-import { accumulate, type GramVector, minus, same, times } from './gramVector.js';
+} from '../../../model/problems/oracleDefinition.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Condition } from '../classes/functionClass.ts';
+import { type Functions, type Summand, summandsOf, termGradient, termValue } from '../functions/functions.ts';
+import { ImplicitSteps } from '../functions/implicitSteps.ts';
+import { NoNoise } from '../functions/noNoise.ts';
+import type { UnknownFunction } from '../functions/unknownFunction.ts';
+import { Affine, comparable, inside, LineStep, numberOf, simple } from './affine.ts';
+import { asGramVector, direction, type GramSpace } from './gramSpace.ts';
+import { accumulate, type GramVector, minus, same, times } from './gramVector.ts';
 
 export interface GramOracle extends Oracle {
   /** The constraints that the steps impose, in addition to the interpolation conditions. */

@@ -3,13 +3,13 @@
  * (SDP). They are given as forms, which are affine functions of the Gram matrix and of the function values.
  */
 
-import { unrounded } from '../../../numerics/exact/scaledFraction.js';
-import { pow } from '../../../numerics/pow.js';
-import { type LinearForm, type Sdp, unitOf } from '../../../numerics/sdp/sdp.js';
-import type { Balanced } from '../functions/minimum.js';
-import type { Affine, EditableForm } from './affine.js';
-import type { GramSpace, GramUnits } from './gramSpace.js';
-import type { AffineProgram } from './homogeneous.js';
+import { unrounded } from '../../../numerics/exact/scaledFraction.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { type LinearForm, type Sdp, unitOf } from '../../../numerics/sdp/sdp.ts';
+import type { Balanced } from '../functions/minimum.ts';
+import type { Affine, EditableForm } from './affine.ts';
+import type { GramSpace, GramUnits } from './gramSpace.ts';
+import type { AffineProgram } from './homogeneous.ts';
 
 /** An SDP that is scaled so that its variables are of order 1. */
 export interface GramProgram {

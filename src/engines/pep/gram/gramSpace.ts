@@ -5,11 +5,11 @@
  * forms, which are affine functions of the Gram matrix of that basis. Methods run on this space as on any other.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { scalarsOf } from '../../../numerics/spaces/float64.js';
-import type { CoordinateOperations, Space, Vector } from '../../../numerics/spaces/space.js';
-import { Affine, extreme, gramField, inside, LineStep, numberOf, simple } from './affine.js';
-import { type GramVector, sameVector } from './gramVector.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { scalarsOf } from '../../../numerics/spaces/float64.ts';
+import type { CoordinateOperations, Space, Vector } from '../../../numerics/spaces/space.ts';
+import { Affine, extreme, gramField, inside, LineStep, numberOf, simple } from './affine.ts';
+import { type GramVector, sameVector } from './gramVector.ts';
 
 /**
  * Returns the coefficients of a symbolic vector. The first is that of x*, which is 1 for a point and 0 for a direction.

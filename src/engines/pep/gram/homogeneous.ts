@@ -3,11 +3,11 @@
  * - x*|^2`. Such a problem is often homogeneous: it has no constants, so any run can be scaled up.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Condition } from '../classes/functionClass.js';
-import { Affine } from './affine.js';
-import type { GramSpace, GramUnits } from './gramSpace.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Condition } from '../classes/functionClass.ts';
+import { Affine } from './affine.ts';
+import type { GramSpace, GramUnits } from './gramSpace.ts';
 
 /** An objective to maximize, and its constraints. */
 export interface AffineProgram {

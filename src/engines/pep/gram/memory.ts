@@ -3,8 +3,8 @@
  * is built. The largest parts are the coefficients, and the Newton matrix of the interior-point solver.
  */
 
-import { InstanceError } from '../../../common/errors.js';
-import type { Condition } from '../classes/functionClass.js';
+import { InstanceError } from '../../../common/errors.ts';
+import type { Condition } from '../classes/functionClass.ts';
 
 /** The memory limit for one PEP, in bytes. */
 const BYTES = 1e9;

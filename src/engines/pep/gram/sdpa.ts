@@ -1,6 +1,6 @@
 /** Exports a semidefinite program (SDP) in the SDPA format, which other solvers read. */
 
-import type { LinearForm, Sdp } from '../../../numerics/sdp/sdp.js';
+import type { LinearForm, Sdp } from '../../../numerics/sdp/sdp.ts';
 
 /** A constraint <A, G> + slacks + function values + constant = 0, or the objective. */
 interface Row {

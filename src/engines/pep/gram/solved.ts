@@ -1,7 +1,7 @@
 /** Solves a semidefinite program (SDP), with a small cache of recent solutions. */
 
-import { type LinearForm, type Sdp, type Solution, unitOf } from '../../../numerics/sdp/sdp.js';
-import { type SolverOptions, solveSdp } from '../../../numerics/sdp/solve.js';
+import { type LinearForm, type Sdp, type Solution, unitOf } from '../../../numerics/sdp/sdp.ts';
+import { type SolverOptions, solveSdp } from '../../../numerics/sdp/solve.ts';
 
 /** The most recent SDPs, the latest first. */
 let recent: readonly { readonly sdp: Sdp; readonly gap?: number; readonly solution: Solution }[] = [];

@@ -4,8 +4,8 @@
  * values.
  */
 
-import type { UnknownFunction } from '../functions/unknownFunction.js';
-import type { Affine } from './affine.js';
+import type { UnknownFunction } from '../functions/unknownFunction.ts';
+import type { Affine } from './affine.ts';
 
 /** The rounding error of a sum, relative to its terms. */
 const ROUNDING = 1e-11;

@@ -2,14 +2,14 @@
  * Replaces the default values of constants and parameters by those of a test case, if the defaults break a hypothesis.
  */
 
-import { DefinitionError, InstanceError } from '../../../common/errors.js';
-import { drawPool } from '../../../model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../model/simulation/effort.js';
-import { floatScopeOf } from '../../../model/simulation/setup/symbolValues.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { ReadClaim } from './readClaim.js';
-import { completed, type Draw, STARTS, type Symbols } from './symbols.js';
+import { DefinitionError, InstanceError } from '../../../common/errors.ts';
+import { drawPool } from '../../../model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../model/simulation/effort.ts';
+import { floatScopeOf } from '../../../model/simulation/setup/symbolValues.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { ReadClaim } from './readClaim.ts';
+import { completed, type Draw, STARTS, type Symbols } from './symbols.ts';
 
 /**
  * Like {@link completed}, but also succeeds if the theorem's hypotheses exclude the default values.

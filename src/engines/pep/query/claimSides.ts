@@ -3,18 +3,18 @@
  * (PEP) or on a concrete run. D and Delta stand for the initial distance and the initial gap.
  */
 
-import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
-import { compile, freeSymbols, initialKey } from '../../../language/ir/formula.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { enumeratePaths } from '../../../model/simulation/enumerate.js';
-import { methodParameters } from '../../../model/simulation/run/methodParameters.js';
-import type { Trajectory, TrajectoryPlan } from '../../../model/simulation/run/trajectoryPlan.js';
-import type { Streams } from '../../../numerics/random.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { Affine, gramField } from '../gram/affine.js';
-import type { ReadClaim } from './readClaim.js';
-import { startScalars } from './starts.js';
-import { rejectDimension, STARTS, type Symbols } from './symbols.js';
+import { BoundlabError, UnsupportedError } from '../../../common/errors.ts';
+import { compile, freeSymbols, initialKey } from '../../../language/ir/formula.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { enumeratePaths } from '../../../model/simulation/enumerate.ts';
+import { methodParameters } from '../../../model/simulation/run/methodParameters.ts';
+import type { Trajectory, TrajectoryPlan } from '../../../model/simulation/run/trajectoryPlan.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { Affine, gramField } from '../gram/affine.ts';
+import type { ReadClaim } from './readClaim.ts';
+import { startScalars } from './starts.ts';
+import { rejectDimension, STARTS, type Symbols } from './symbols.ts';
 
 /** The largest number of sample paths over which an expectation is taken. */
 const MAX_PATHS = 256;

@@ -5,15 +5,15 @@
  * (a minimum or maximum of these).
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { Condition } from '../classes/functionClass.js';
-import type { Functions } from '../functions/functions.js';
-import { NoisyGradient } from '../functions/noisyGradient.js';
-import { Affine, Extreme, type GramScalar, gramField, inside, Root } from '../gram/affine.js';
-import type { GramSpace } from '../gram/gramSpace.js';
-import type { ClaimSides } from './claimSides.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { Condition } from '../classes/functionClass.ts';
+import type { Functions } from '../functions/functions.ts';
+import { NoisyGradient } from '../functions/noisyGradient.ts';
+import { Affine, Extreme, type GramScalar, gramField, inside, Root } from '../gram/affine.ts';
+import type { GramSpace } from '../gram/gramSpace.ts';
+import type { ClaimSides } from './claimSides.ts';
 
 /** The objective of a PEP, and how its optimal value relates to the claim. */
 export interface Goal {

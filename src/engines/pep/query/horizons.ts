@@ -1,8 +1,8 @@
 /** Finds the horizons to which a claim applies. */
 
-import { freeSymbols } from '../../../language/ir/formula.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { valueIn } from './symbols.js';
+import { freeSymbols } from '../../../language/ir/formula.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { valueIn } from './symbols.ts';
 
 /** The horizons that can replace a requested one. */
 const CANDIDATES = [1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 40, 50];

@@ -4,14 +4,14 @@
  * large f*. So the sides are computed a second time with f + 1.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import { contains, isQuery } from '../../../language/ir/traverse.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { Affine, Extreme, type GramScalar, gramField, inside, Root } from '../gram/affine.js';
-import type { ClaimSides } from './claimSides.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { contains, isQuery } from '../../../language/ir/traverse.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { Affine, Extreme, type GramScalar, gramField, inside, Root } from '../gram/affine.ts';
+import type { ClaimSides } from './claimSides.ts';
 
 const VALUES = ['value', 'componentValue', 'componentMinimum', 'componentAtMinimizer'] as const;
 

@@ -3,25 +3,25 @@
  * with their constants, and the symbols that it uses.
  */
 
-import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
-import { freeSymbols, keysOfMeasure, previousKey } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Measure } from '../../../model/definitions/measure.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { type Assumption, distinctRequirements, type Requirement } from '../../../model/problems/assumption.js';
-import { NO_NOISE_SCENARIO } from '../../../model/problems/scenario.js';
-import { resolveDeclaredCase } from '../../../model/simulation/setup/declaredCase.js';
-import { describeHypothesis, isOfFamily, listWorkerCounts } from '../../../model/simulation/setup/hypotheses.js';
+import { BoundlabError, UnsupportedError } from '../../../common/errors.ts';
+import { freeSymbols, keysOfMeasure, previousKey } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Measure } from '../../../model/definitions/measure.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { type Assumption, distinctRequirements, type Requirement } from '../../../model/problems/assumption.ts';
+import { NO_NOISE_SCENARIO } from '../../../model/problems/scenario.ts';
+import { resolveDeclaredCase } from '../../../model/simulation/setup/declaredCase.ts';
+import { describeHypothesis, isOfFamily, listWorkerCounts } from '../../../model/simulation/setup/hypotheses.ts';
 import {
   GRADIENT_LENGTHS,
   type Library,
   lookUpAssumption,
   satisfiesAll,
-} from '../../../model/simulation/setup/registry.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { symbolDimensions } from '../../testing/dimensions/units.js';
-import type { Declared } from '../functions/noNoise.js';
+} from '../../../model/simulation/setup/registry.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { symbolDimensions } from '../../testing/dimensions/units.ts';
+import type { Declared } from '../functions/noNoise.ts';
 
 /** A named constant of an assumption. */
 export interface AssumedConstant {

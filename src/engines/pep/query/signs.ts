@@ -1,14 +1,14 @@
 /** Proves by interval arithmetic that a side of a claim is nonnegative. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import { compile, keysOfMeasure } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { Measure } from '../../../model/definitions/measure.js';
-import { pow } from '../../../numerics/pow.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { STARTS, type Symbols } from './symbols.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { compile, keysOfMeasure } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { Measure } from '../../../model/definitions/measure.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { STARTS, type Symbols } from './symbols.ts';
 
 /** An interval. */
 interface Range {

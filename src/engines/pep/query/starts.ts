@@ -3,12 +3,12 @@
  * initial gap. A `GramVector` is a symbolic point, and an `Affine` form is an affine function of the PEP's variables.
  */
 
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { Condition } from '../classes/functionClass.js';
-import { type Functions, summandsOf, termValue } from '../functions/functions.js';
-import { Affine, type GramScalar, Root } from '../gram/affine.js';
-import type { GramVector } from '../gram/gramVector.js';
-import { STARTS, type Symbols } from './symbols.js';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { Condition } from '../classes/functionClass.ts';
+import { type Functions, summandsOf, termValue } from '../functions/functions.ts';
+import { Affine, type GramScalar, Root } from '../gram/affine.ts';
+import type { GramVector } from '../gram/gramVector.ts';
+import { STARTS, type Symbols } from './symbols.ts';
 
 /** Returns the optimality gap at a point, including the term h. */
 function gapAt(functions: Functions, x: GramVector): Affine {

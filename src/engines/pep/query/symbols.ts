@@ -2,21 +2,21 @@
  * Chooses and validates the numerical values of the constants and parameters of a performance estimation problem (PEP).
  */
 
-import { InstanceError, UnsupportedError } from '../../../common/errors.js';
-import { didYouMean } from '../../../common/suggestions.js';
-import { dimension, isPure } from '../../../language/ir/dimension.js';
-import { compile, freeSymbols, leavesOf } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isOfRun } from '../../../language/ir/time.js';
-import type { ParameterRule } from '../../../model/definitions/theorem.js';
-import { bindParameters, brokenDefinition } from '../../../model/simulation/cases/bindParameters.js';
-import { choiceAt, valueAt } from '../../../model/simulation/cases/rangePositions.js';
-import { brokenIteration, hypothesisOf } from '../../../model/simulation/setup/hypotheses.js';
-import { pow } from '../../../numerics/pow.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { GramUnits } from '../gram/gramSpace.js';
-import type { ReadClaim } from './readClaim.js';
+import { InstanceError, UnsupportedError } from '../../../common/errors.ts';
+import { didYouMean } from '../../../common/suggestions.ts';
+import { dimension, isPure } from '../../../language/ir/dimension.ts';
+import { compile, freeSymbols, leavesOf } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
+import type { ParameterRule } from '../../../model/definitions/theorem.ts';
+import { bindParameters, brokenDefinition } from '../../../model/simulation/cases/bindParameters.ts';
+import { choiceAt, valueAt } from '../../../model/simulation/cases/rangePositions.ts';
+import { brokenIteration, hypothesisOf } from '../../../model/simulation/setup/hypotheses.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { GramUnits } from '../gram/gramSpace.ts';
+import type { ReadClaim } from './readClaim.ts';
 
 /** The values of constants and parameters by symbol. */
 export type Symbols = Readonly<Record<string, number>>;

@@ -3,16 +3,16 @@
  * PEP, each of these is a `GramVector`.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import { dot } from '../../../numerics/dot.js';
-import { factorOf } from '../../../numerics/sdp/lowRank.js';
-import type { Solution } from '../../../numerics/sdp/sdp.js';
-import type { NumericPoint } from '../classes/functionClass.js';
-import type { FormulatedPep } from '../formulate.js';
-import { allFunctions } from '../functions/functions.js';
-import { NoisyGradient } from '../functions/noisyGradient.js';
-import type { UnknownFunction } from '../functions/unknownFunction.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { dot } from '../../../numerics/dot.ts';
+import { factorOf } from '../../../numerics/sdp/lowRank.ts';
+import type { Solution } from '../../../numerics/sdp/sdp.ts';
+import type { NumericPoint } from '../classes/functionClass.ts';
+import type { FormulatedPep } from '../formulate.ts';
+import { allFunctions } from '../functions/functions.ts';
+import { NoisyGradient } from '../functions/noisyGradient.ts';
+import type { UnknownFunction } from '../functions/unknownFunction.ts';
 
 /** The relative residual below which a vector lies in the span of others. */
 const ROUNDING = 1e-9;

@@ -1,9 +1,9 @@
 /** Constructs an operator of a class that interpolates the points of a worst case. */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { NamedInstance } from '../../../model/simulation/setup/testCase.js';
-import type { Functions } from '../functions/functions.js';
-import type { PointsOfFunction } from './interpolants.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { NamedInstance } from '../../../model/simulation/setup/testCase.ts';
+import type { Functions } from '../functions/functions.ts';
+import type { PointsOfFunction } from './interpolants.ts';
 
 /**
  * Returns an instance of a scenario of operators. It gives the points and images of a nonexpansive map, from which the

@@ -1,9 +1,9 @@
 /** Constructs a quadratic that interpolates the points of a worst case. */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
-import { maxOf } from '../../../common/arrays.js';
-import { dot } from '../../../numerics/dot.js';
-import type { NumericPoint } from '../classes/functionClass.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { dot } from '../../../numerics/dot.ts';
+import type { NumericPoint } from '../classes/functionClass.ts';
 
 /** Eigenvalues below this fraction of the largest are solver noise. */
 const RANK = 1e-9;

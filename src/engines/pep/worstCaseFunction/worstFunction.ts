@@ -5,36 +5,36 @@
  * points of that solution, and is an instance of a scenario in `scenarios/interpolants`.
  */
 
-import { DefinitionError, InstanceError, UnsupportedError } from '../../../common/errors.js';
-import type { Noise, Problem } from '../../../model/problems/problem.js';
-import type { Precision } from '../../../model/simulation/arithmetics.js';
-import { claimNumber, outsideTheorem, ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import { comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
-import { effortOf } from '../../../model/simulation/effort.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { trajectory } from '../../../model/simulation/run/trajectory.js';
-import { interpretFloat } from '../../../model/simulation/setup/interpret.js';
-import { scenarioNamed } from '../../../model/simulation/setup/registry.js';
+import { DefinitionError, InstanceError, UnsupportedError } from '../../../common/errors.ts';
+import type { Noise, Problem } from '../../../model/problems/problem.ts';
+import type { Precision } from '../../../model/simulation/arithmetics.ts';
+import { claimNumber, outsideTheorem, ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import { comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.ts';
+import { effortOf } from '../../../model/simulation/effort.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { trajectory } from '../../../model/simulation/run/trajectory.ts';
+import { interpretFloat } from '../../../model/simulation/setup/interpret.ts';
+import { scenarioNamed } from '../../../model/simulation/setup/registry.ts';
 import {
   type ComposedInstance,
   type NamedInstance,
   scenarioLabel,
   type TestCase,
-} from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { sharedArena } from '../../../numerics/arena.js';
-import type { Solution } from '../../../numerics/sdp/sdp.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { runLine } from '../../testing/confirm/counterexample.js';
-import type { FormulatedPep } from '../formulate.js';
-import type { Functions } from '../functions/functions.js';
-import { NoisyGradient } from '../functions/noisyGradient.js';
-import { NoNoise } from '../functions/noNoise.js';
-import { minus } from '../gram/gramVector.js';
-import { STARTS, valueIn } from '../query/symbols.js';
-import { coordinatesOf } from './coordinates.js';
-import { interpolantOf } from './interpolants.js';
-import { operatorInterpolantOf } from './operatorInterpolants.js';
+} from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { sharedArena } from '../../../numerics/arena.ts';
+import type { Solution } from '../../../numerics/sdp/sdp.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { runLine } from '../../testing/confirm/counterexample.ts';
+import type { FormulatedPep } from '../formulate.ts';
+import type { Functions } from '../functions/functions.ts';
+import { NoisyGradient } from '../functions/noisyGradient.ts';
+import { NoNoise } from '../functions/noNoise.ts';
+import { minus } from '../gram/gramVector.ts';
+import { STARTS, valueIn } from '../query/symbols.ts';
+import { coordinatesOf } from './coordinates.ts';
+import { interpolantOf } from './interpolants.ts';
+import { operatorInterpolantOf } from './operatorInterpolants.ts';
 
 /**
  * The fraction of the worst case that simplifying the function may lose. It is half of the tolerance for attaining it.

@@ -1,9 +1,9 @@
 /** Turns the step size of AdaGrad-Norm, which depends on the run, into a function of an arbitrary sequence. */
 
-import { apply, literal, NOW, reference, TIME, variable } from '../../../language/ir/build.js';
-import type { Expr, Statement as Line, UpdateRule } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { ArbitrarySequence } from './hypotheses.js';
+import { apply, literal, NOW, reference, TIME, variable } from '../../../language/ir/build.ts';
+import type { Expr, Statement as Line, UpdateRule } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { ArbitrarySequence } from './hypotheses.ts';
 
 /**
  * If a rule takes the root of a number s, replaces each |v|^2 in the line for s by a new sequence a_k >= 0, with the

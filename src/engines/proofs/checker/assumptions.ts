@@ -1,24 +1,24 @@
 /** Turns the assumptions of a theorem into named inequalities, and into hypotheses on their constants. */
 
-import { append } from '../../../common/arrays.js';
-import { type CheckedCondition, checkCondition, START } from '../../../language/check/condition.js';
-import { apply, COUNT, HORIZON, literal, reference } from '../../../language/ir/build.js';
-import { symbolic } from '../../../language/ir/formula.js';
-import { usesSymbol } from '../../../language/ir/inequalities.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { Recognition } from '../../../language/ir/statement.js';
-import { symbolFor } from '../../../language/ir/symbols.js';
-import { conjuncts, contains, isQuery, mentions, rewrite } from '../../../language/ir/traverse.js';
-import { assumptions as BUILT_IN } from '../../../model/library/assumptions.js';
-import * as table from '../../../model/library/interpolation.js';
+import { append } from '../../../common/arrays.ts';
+import { type CheckedCondition, checkCondition, START } from '../../../language/check/condition.ts';
+import { apply, COUNT, HORIZON, literal, reference } from '../../../language/ir/build.ts';
+import { symbolic } from '../../../language/ir/formula.ts';
+import { usesSymbol } from '../../../language/ir/inequalities.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { Recognition } from '../../../language/ir/statement.ts';
+import { symbolFor } from '../../../language/ir/symbols.ts';
+import { conjuncts, contains, isQuery, mentions, rewrite } from '../../../language/ir/traverse.ts';
+import { assumptions as BUILT_IN } from '../../../model/library/assumptions.ts';
+import * as table from '../../../model/library/interpolation.ts';
 import {
   conditionAssumption,
   isCondition,
   type Requirement,
   rangeOfConstant,
-} from '../../../model/problems/assumption.js';
-import type { BoundDirection } from '../../../model/problems/conditions/constants.js';
-import { reject } from './field.js';
+} from '../../../model/problems/assumption.ts';
+import type { BoundDirection } from '../../../model/problems/conditions/constants.ts';
+import { reject } from './field.ts';
 
 /** An inequality that holds for all values of its free variables, with the theorem's names for its constants. */
 export interface Condition extends CheckedCondition {

@@ -10,25 +10,25 @@
  * parameters. `region.sign` returns a sign only if it can show that a coefficient is nonnegative, and `reject` throws.
  */
 
-import { append } from '../../../common/arrays.js';
-import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
-import { apply, COUNTER, literal, NOW, reference } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.js';
-import { symbolFor } from '../../../language/ir/symbols.js';
-import { isOfRun } from '../../../language/ir/time.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { Induction, Multipliers, Proof, ProofCase, Squares } from '../../../model/definitions/proof.js';
-import { TooLargeError } from '../../../numerics/exact/polynomial.js';
-import { symbolNamed } from './assumptions.js';
-import { type Invariant, type Invariants, ProofFacts } from './facts.js';
-import { type Fraction, negate, ONE, reject, ZERO } from './field.js';
-import { isDeterministic, MAX_ITERATIONS } from './history.js';
-import { expectSimpleLoop, ROUND, type Round } from './loops.js';
-import { COMPONENT, isVectorEquation, Obligation, parseIn, type Setting, type Stage } from './obligation.js';
-import type { SymbolicRun } from './oracles.js';
-import { EmptyRegion } from './region.js';
-import { CONSTANT, type Form, type ProofVector } from './space.js';
-import { canonicalKey, type ProofStatement } from './statement.js';
+import { append } from '../../../common/arrays.ts';
+import { BoundlabError, UnsupportedError } from '../../../common/errors.ts';
+import { apply, COUNTER, literal, NOW, reference } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.ts';
+import { symbolFor } from '../../../language/ir/symbols.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { Induction, Multipliers, Proof, ProofCase, Squares } from '../../../model/definitions/proof.ts';
+import { TooLargeError } from '../../../numerics/exact/polynomial.ts';
+import { symbolNamed } from './assumptions.ts';
+import { type Invariant, type Invariants, ProofFacts } from './facts.ts';
+import { type Fraction, negate, ONE, reject, ZERO } from './field.ts';
+import { isDeterministic, MAX_ITERATIONS } from './history.ts';
+import { expectSimpleLoop, ROUND, type Round } from './loops.ts';
+import { COMPONENT, isVectorEquation, Obligation, parseIn, type Setting, type Stage } from './obligation.ts';
+import type { SymbolicRun } from './oracles.ts';
+import { EmptyRegion } from './region.ts';
+import { CONSTANT, type Form, type ProofVector } from './space.ts';
+import { canonicalKey, type ProofStatement } from './statement.ts';
 
 export interface Square {
   readonly weight: Fraction;

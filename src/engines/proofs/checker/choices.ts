@@ -3,12 +3,12 @@
  * restrict the problem, and so prove a false claim.
  */
 
-import { COUNTER } from '../../../language/ir/build.js';
-import type { Expr, Reference } from '../../../language/ir/nodes.js';
-import { isDraw } from '../../../language/ir/randomness.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { Environment, Evaluator } from './evaluator.js';
-import { reject } from './field.js';
+import { COUNTER } from '../../../language/ir/build.ts';
+import type { Expr, Reference } from '../../../language/ir/nodes.ts';
+import { isDraw } from '../../../language/ir/randomness.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { Environment, Evaluator } from './evaluator.ts';
+import { reject } from './field.ts';
 
 /**
  * Rejects a condition unless it is `|v - c| <= r` or its square, for a free vector v and r >= 0, so that v = c meets

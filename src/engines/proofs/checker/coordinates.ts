@@ -23,18 +23,18 @@ import {
   SCALAR,
   TIME,
   variable,
-} from '../../../language/ir/build.js';
-import { soleSymbol } from '../../../language/ir/formula.js';
-import type { Expr, ExprOf, Statement as Line, Reference, UpdateRule, Variable } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { Node } from '../../../language/syntax/ast.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { regret } from '../../../model/library/measures/regret.js';
-import { type Requirement, requirement } from '../../../model/problems/assumption.js';
-import type { Assumptions } from './assumptions.js';
-import { reject } from './field.js';
-import type { ArbitrarySequence, NumericalHypotheses } from './hypotheses.js';
+} from '../../../language/ir/build.ts';
+import { soleSymbol } from '../../../language/ir/formula.ts';
+import type { Expr, ExprOf, Statement as Line, Reference, UpdateRule, Variable } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { Node } from '../../../language/syntax/ast.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { regret } from '../../../model/library/measures/regret.ts';
+import { type Requirement, requirement } from '../../../model/problems/assumption.ts';
+import type { Assumptions } from './assumptions.ts';
+import { reject } from './field.ts';
+import type { ArbitrarySequence, NumericalHypotheses } from './hypotheses.ts';
 
 const LIPSCHITZ = 'coordinate-lipschitz-losses';
 const ENTRYWISE = ['add', 'subtract', 'negate', 'multiply', 'divide', 'divideOrZero', 'power', 'sqrt'] as const;

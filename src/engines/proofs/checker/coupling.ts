@@ -1,8 +1,8 @@
 /** Tests that the two runs in a proof of stability are those of the method. */
 
-import type { Expr, UpdateRule } from '../../../language/ir/nodes.js';
-import { contains, expressionsOf, references, subexpressions } from '../../../language/ir/traverse.js';
-import { reject } from './field.js';
+import type { Expr, UpdateRule } from '../../../language/ir/nodes.ts';
+import { contains, expressionsOf, references, subexpressions } from '../../../language/ir/traverse.ts';
+import { reject } from './field.ts';
 
 const isOracle = ({ op }: Expr): boolean => op === 'oracle';
 const statesOf = (expr: Expr) =>

@@ -26,12 +26,12 @@
  * The subclasses supply what depends on the run, such as x_{k+1} (`run.ts`) and ∇f (`oracles.ts`).
  */
 
-import { COUNT, COUNTER, DIMENSION, HORIZON } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.js';
-import { isOfRun } from '../../../language/ir/time.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { TextPrinter } from '../../../language/print/text.js';
-import { decimalQuotient } from '../../../numerics/exact/integer.js';
+import { COUNT, COUNTER, DIMENSION, HORIZON } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { TextPrinter } from '../../../language/print/text.ts';
+import { decimalQuotient } from '../../../numerics/exact/integer.ts';
 import {
   type Fraction,
   fraction,
@@ -43,13 +43,13 @@ import {
   reject,
   type Sign,
   ZERO,
-} from './field.js';
-import type { ArbitrarySequence } from './hypotheses.js';
-import { COUNTS } from './loops.js';
-import type { ProofProblem } from './problem.js';
-import { intervalOfSign, type Region } from './region.js';
-import { CONSTANT, type Form, type Index, NOTHING, type ProofVector, type Space, single } from './space.js';
-import { canonicalKey, isSymbol, type ProofStatement } from './statement.js';
+} from './field.ts';
+import type { ArbitrarySequence } from './hypotheses.ts';
+import { COUNTS } from './loops.ts';
+import type { ProofProblem } from './problem.ts';
+import { intervalOfSign, type Region } from './region.ts';
+import { CONSTANT, type Form, type Index, NOTHING, type ProofVector, type Space, single } from './space.ts';
+import { canonicalKey, isSymbol, type ProofStatement } from './statement.ts';
 
 /** What one proof obligation knows. */
 export interface Context {
@@ -103,12 +103,11 @@ export abstract class Evaluator {
   protected readonly region: Region;
   protected readonly space: Space;
   protected readonly problem: ProofProblem;
+  readonly origin: Fraction;
 
   /** @param origin - The first iteration that is executed: a symbol, or 0. */
-  constructor(
-    context: Context,
-    readonly origin: Fraction,
-  ) {
+  constructor(context: Context, origin: Fraction) {
+    this.origin = origin;
     ({ statement: this.statement, region: this.region, space: this.space, problem: this.problem } = context);
   }
 

@@ -5,10 +5,10 @@
  * further points. Denominators are positive at all actual points, and signs are claimed only there.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { findQuotient, findSquareRoot } from '../../../numerics/exact/factoring.js';
-import { commonDivisor } from '../../../numerics/exact/integer.js';
-import * as P from '../../../numerics/exact/polynomial.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { findQuotient, findSquareRoot } from '../../../numerics/exact/factoring.ts';
+import { commonDivisor } from '../../../numerics/exact/integer.ts';
+import * as P from '../../../numerics/exact/polynomial.ts';
 
 export function reject(reason: string): never {
   throw new UnsupportedError(reason);

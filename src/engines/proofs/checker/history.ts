@@ -1,15 +1,15 @@
 /** Evaluates sums, products and minima over iterations, and sequences of numbers that do not depend on the problem. */
 
-import { COUNTER } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.js';
-import { isDraw } from '../../../language/ir/randomness.js';
-import { isOfRun } from '../../../language/ir/time.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { atIteration, bind, type Environment, Evaluator, type ProofRelation, type Scalar } from './evaluator.js';
-import { type Fraction, fraction, integerOf, isZero, ONE, reject, ZERO } from './field.js';
-import { intervalOfSign } from './region.js';
-import { type Form, NOTHING, type ProofVector } from './space.js';
-import { canonicalKey, isLongNumeral, type ProofStatement } from './statement.js';
+import { COUNTER } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { isDraw } from '../../../language/ir/randomness.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { atIteration, bind, type Environment, Evaluator, type ProofRelation, type Scalar } from './evaluator.ts';
+import { type Fraction, fraction, integerOf, isZero, ONE, reject, ZERO } from './field.ts';
+import { intervalOfSign } from './region.ts';
+import { type Form, NOTHING, type ProofVector } from './space.ts';
+import { canonicalKey, isLongNumeral, type ProofStatement } from './statement.ts';
 
 type Reduce = ExprOf<'reduce'>;
 

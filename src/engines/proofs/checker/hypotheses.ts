@@ -1,15 +1,15 @@
 /** Reads the numerical hypotheses of a theorem for a proof. Each result follows from what was written. */
 
-import { append, maxOf, minOf } from '../../../common/arrays.js';
-import { apply, COUNT, COUNTER, HORIZON, literal, NOW, reference } from '../../../language/ir/build.js';
-import { numeralValue } from '../../../language/ir/formula.js';
-import { directLimit, isUseOf, type Limit, usesSymbol } from '../../../language/ir/inequalities.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isNonNegative } from '../../../language/ir/signs.js';
-import type { Hypotheses, Hypothesis, Sort } from '../../../language/ir/statement.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { symbolNamed } from './assumptions.js';
-import { reject } from './field.js';
+import { append, maxOf, minOf } from '../../../common/arrays.ts';
+import { apply, COUNT, COUNTER, HORIZON, literal, NOW, reference } from '../../../language/ir/build.ts';
+import { numeralValue } from '../../../language/ir/formula.ts';
+import { directLimit, isUseOf, type Limit, usesSymbol } from '../../../language/ir/inequalities.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isNonNegative } from '../../../language/ir/signs.ts';
+import type { Hypotheses, Hypothesis, Sort } from '../../../language/ir/statement.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { symbolNamed } from './assumptions.ts';
+import { reject } from './field.ts';
 
 /** A sequence of which a proof knows only the limits of each term, such as 0 < eta_k <= 1/L. */
 export interface ArbitrarySequence {

@@ -15,11 +15,11 @@
  * imaginary step does no harm, since it always exists, and all that a proof learns about it is true of it.
  */
 
-import { variable } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Statement as Line, UpdateRule } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { type Fraction, reject } from './field.js';
-import { intervalOfSign, type Region } from './region.js';
+import { variable } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Statement as Line, UpdateRule } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { type Fraction, reject } from './field.ts';
+import { intervalOfSign, type Region } from './region.ts';
 
 export type Round = 'first' | 'any' | 'next' | 'last';
 

@@ -3,10 +3,10 @@
  * The evaluator rejects a formula that may be undefined, so a positive argument of a logarithm is not listed.
  */
 
-import { apply, literal } from '../../../language/ir/build.js';
-import type { Expr, Primitive } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { reject } from './field.js';
+import { apply, literal } from '../../../language/ir/build.ts';
+import type { Expr, Primitive } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { reject } from './field.ts';
 
 interface NumberInequality {
   readonly arity: number;

@@ -1,6 +1,6 @@
 /** The situation in which a proof has to show one inequality: the parameter region, the iteration, and the runs. */
 
-import { append } from '../../../common/arrays.js';
+import { append } from '../../../common/arrays.ts';
 import {
   apply,
   COUNTER,
@@ -11,20 +11,20 @@ import {
   reference,
   SCALAR,
   variable,
-} from '../../../language/ir/build.js';
-import type { Expr, Reference, Variable } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { symbolNamed } from './assumptions.js';
-import { atIteration, bind, type Context, type Environment } from './evaluator.js';
-import { type Fraction, fraction, integerOf, ONE, reject, ZERO } from './field.js';
-import { isDeterministic, MAX_ITERATIONS } from './history.js';
-import { SymbolicRun } from './oracles.js';
-import { ProofProblem } from './problem.js';
-import { Region } from './region.js';
-import { CoinNeeded } from './run.js';
-import { type Form, type Index, NOTHING, Space, STORED } from './space.js';
-import { canonicalKey, type ProofStatement } from './statement.js';
+} from '../../../language/ir/build.ts';
+import type { Expr, Reference, Variable } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { symbolNamed } from './assumptions.ts';
+import { atIteration, bind, type Context, type Environment } from './evaluator.ts';
+import { type Fraction, fraction, integerOf, ONE, reject, ZERO } from './field.ts';
+import { isDeterministic, MAX_ITERATIONS } from './history.ts';
+import { SymbolicRun } from './oracles.ts';
+import { ProofProblem } from './problem.ts';
+import { Region } from './region.ts';
+import { CoinNeeded } from './run.ts';
+import { type Form, type Index, NOTHING, Space, STORED } from './space.ts';
+import { canonicalKey, type ProofStatement } from './statement.ts';
 
 /** A case of a proof, apart from its invariants and multipliers. */
 export interface Setting {
@@ -86,22 +86,23 @@ function hypothesesOf({ statement, assuming, conditions, horizon, state }: Setti
 
 export class Obligation {
   readonly region = new Region();
-  readonly space = new Space(this.region);
+  readonly space;
   /** One run for each outcome of the coin flips. */
   runs: SymbolicRun[];
   readonly hypotheses: ReturnType<typeof hypothesesOf>;
   private readonly context: Context;
+  readonly setting: Setting;
+  readonly stage: Stage;
 
   /**
    * @param parametrize - Imposes some of the hypotheses, and chooses the coordinates. It is not trusted: a hypothesis
    *   that it leaves out only makes the obligation stronger.
    * @throws {@link EmptyRegion} if no parameter values satisfy the hypotheses.
    */
-  constructor(
-    readonly setting: Setting,
-    readonly stage: Stage,
-    parametrize: (obligation: Obligation) => void,
-  ) {
+  constructor(setting: Setting, stage: Stage, parametrize: (obligation: Obligation) => void) {
+    this.setting = setting;
+    this.stage = stage;
+    this.space = new Space(this.region);
     this.hypotheses = hypothesesOf(setting, stage);
     parametrize(this);
     this.region.chooser = undefined;

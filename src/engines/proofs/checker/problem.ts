@@ -3,8 +3,8 @@
  * before or the assumptions determine it. Where a function has several subgradients, its gradient is any fixed choice.
  */
 
-import type { Assumptions } from './assumptions.js';
-import { type Fraction, fraction, MINUS_ONE, ONE, type ProofField, reject, ZERO } from './field.js';
+import type { Assumptions } from './assumptions.ts';
+import { type Fraction, fraction, MINUS_ONE, ONE, type ProofField, reject, ZERO } from './field.ts';
 import {
   CONSTANT,
   type Form,
@@ -17,7 +17,7 @@ import {
   type Space,
   STORED,
   single,
-} from './space.js';
+} from './space.ts';
 
 /** The assumptions under which a function has one gradient at each point, or an operator one value. */
 const SINGLE_VALUED = ['smooth', 'coordinate-smooth', 'lipschitz-operator', 'cocoercive', 'nonexpansive', 'skew'];
@@ -38,14 +38,20 @@ export class ProofProblem {
   readonly subgradients: Subgradient[] = [];
   private readonly field: ProofField;
   private readonly has: Assumptions['has'];
+  private readonly space: Space;
+  private readonly assumptions: Assumptions;
+  private readonly constantOf: (fact: string) => Fraction;
 
   /** @param constantOf - Returns the first constant of an assumption. */
   constructor(
-    private readonly space: Space,
-    private readonly assumptions: Assumptions,
-    private readonly constantOf: (fact: string) => Fraction,
+    space: Space,
+    assumptions: Assumptions,
+    constantOf: (fact: string) => Fraction,
     hasSecondOperator: boolean,
   ) {
+    this.space = space;
+    this.assumptions = assumptions;
+    this.constantOf = constantOf;
     this.field = space.field;
     const has = (this.has = assumptions.has);
     this.hasSolution = assumptions.hasSolution;

@@ -6,7 +6,7 @@
  * can lose a proof, but cannot make a false claim provable. The changes are proposed by code that is not trusted.
  */
 
-import * as P from '../../../numerics/exact/polynomial.js';
+import * as P from '../../../numerics/exact/polynomial.ts';
 import {
   coordinate,
   coordinatesOf,
@@ -23,7 +23,7 @@ import {
   type Sign,
   squareRoot,
   ZERO,
-} from './field.js';
+} from './field.ts';
 
 /** The hypotheses contradict each other, so there is nothing to show. */
 export class EmptyRegion extends Error {}

@@ -12,10 +12,10 @@
  * The obvious model of y_m, a table that is read at a random index, would be wrong: the winner's noise is not unbiased.
  */
 
-import { NOW, reference } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Statement as Line, UpdateRule, Variable } from '../../../language/ir/nodes.js';
-import { isDraw } from '../../../language/ir/randomness.js';
-import * as IR from '../../../language/ir/traverse.js';
+import { NOW, reference } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Statement as Line, UpdateRule, Variable } from '../../../language/ir/nodes.ts';
+import { isDraw } from '../../../language/ir/randomness.ts';
+import * as IR from '../../../language/ir/traverse.ts';
 
 type Assignment = Extract<Line, { kind: 'assign' }>;
 

@@ -6,8 +6,8 @@
  * expectation. That is valid because a form is only ever added to forms and multiplied by numbers that are not random.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { type Fraction, isZero, MINUS_ONE, ONE, type ProofField, reject, ZERO } from './field.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { type Fraction, isZero, MINUS_ONE, ONE, type ProofField, reject, ZERO } from './field.ts';
 
 /** An index that runs from 1 to `count`. With a `level`, it is drawn uniformly at random. */
 export interface Index {
@@ -73,8 +73,11 @@ export class Space {
   private readonly products = new Map<Basis, Map<Basis, Atom>>();
   private readonly entries = new Map<Index, Map<Basis, Basis>>();
   private readonly draws = new Map<string, Index>();
+  readonly field: ProofField;
 
-  constructor(readonly field: ProofField) {}
+  constructor(field: ProofField) {
+    this.field = field;
+  }
 
   /** Returns a + weight*b. */
   add<K>(a: Combination<K>, b: Combination<K>, weight = ONE): Combination<K> {

@@ -7,12 +7,12 @@
  * meant: 'f', its components 'each', the regularizer 'h', or one of the operators 'A', 'B' and 'T'.
  */
 
-import { COUNT, reference } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { Numbers } from './numbers.js';
-import type { Printer } from './printer.js';
-import { applied, atom, decline } from './script.js';
+import { COUNT, reference } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { Numbers } from './numbers.ts';
+import type { Printer } from './printer.ts';
+import { applied, atom, decline } from './script.ts';
 
 /** Prints that a point is feasible. In least squares, this means that it lies in x* plus the range of the Hessian. */
 export function feasibleText({ problem, model }: Printer, point: string): string {
@@ -23,8 +23,11 @@ export function feasibleText({ problem, model }: Printer, point: string): string
 /** Prints proofs of the consequences of a theorem's assumptions. */
 export class AssumptionProofs {
   readonly size = reference(COUNT);
+  private readonly numbers: Numbers;
 
-  constructor(private readonly numbers: Numbers) {}
+  constructor(numbers: Numbers) {
+    this.numbers = numbers;
+  }
 
   private get printer(): Printer {
     return this.numbers.printer;

@@ -8,8 +8,8 @@
  * `Boundlab/`.
  */
 
-import { findQuotient } from '../../../numerics/exact/factoring.js';
-import * as P from '../../../numerics/exact/polynomial.js';
+import { findQuotient } from '../../../numerics/exact/factoring.ts';
+import * as P from '../../../numerics/exact/polynomial.ts';
 import {
   COMPLEMENT,
   coordinatesOf,
@@ -19,10 +19,10 @@ import {
   ONE,
   polynomial,
   squareRoot,
-} from '../checker/field.js';
-import { intervalOfSign, type Region } from '../checker/region.js';
-import type { NamedChange } from '../coordinateChooser.js';
-import { decline, type Script } from './script.js';
+} from '../checker/field.ts';
+import { intervalOfSign, type Region } from '../checker/region.ts';
+import type { NamedChange } from '../coordinateChooser.ts';
+import { decline, type Script } from './script.ts';
 
 /** The sign of a number: zero, nonnegative (`weak`) or positive (`strict`). */
 export type Sign = 'zero' | 'weak' | 'strict';
@@ -77,13 +77,20 @@ export class Coordinates {
   private readonly pending = new Set<string>();
   /** The equation that defines each power, maximum and minimum, by the index of its coordinate. */
   private readonly equations = new Map<number, string>();
+  readonly region: Region;
+  private readonly script: Script;
+  private readonly describe: { symbol(symbol: RegionSymbol): Coordinate; count(value: Fraction): string };
 
   /** @param describe - Returns the coordinate of a parameter, and the term for a number of iterations. */
   constructor(
-    readonly region: Region,
-    private readonly script: Script,
-    private readonly describe: { symbol(symbol: RegionSymbol): Coordinate; count(value: Fraction): string },
-  ) {}
+    region: Region,
+    script: Script,
+    describe: { symbol(symbol: RegionSymbol): Coordinate; count(value: Fraction): string },
+  ) {
+    this.region = region;
+    this.script = script;
+    this.describe = describe;
+  }
 
   /** Gives a Lean name to the coordinate that the checker created for a value, unless it already has one. */
   adopt(value: Fraction, coordinate: Coordinate, mayBeZero = false): void {

@@ -8,19 +8,19 @@
  * of the method's inner loop.
  */
 
-import { START } from '../../../language/check/condition.js';
-import { literal, reference } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { MINUS_ONE, ONE } from '../checker/field.js';
-import { NOTHING, type Space, single } from '../checker/space.js';
-import { type Equation, isChoice } from './model.js';
-import { type NumberScope, type Numbers, ORIGIN } from './numbers.js';
-import { gossipStep, type Printer } from './printer.js';
-import { at, type Count, cast, count, countText, shifted, withTerm } from './scope.js';
-import { applied, decline, indent, Script } from './script.js';
-import { type Draw, type Form, filled, HOLE, type LeanVector, type Terms } from './space.js';
-import { counterOf } from './statement.js';
+import { START } from '../../../language/check/condition.ts';
+import { literal, reference } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { MINUS_ONE, ONE } from '../checker/field.ts';
+import { NOTHING, type Space, single } from '../checker/space.ts';
+import { type Equation, isChoice } from './model.ts';
+import { type NumberScope, type Numbers, ORIGIN } from './numbers.ts';
+import { gossipStep, type Printer } from './printer.ts';
+import { at, type Count, cast, count, countText, shifted, withTerm } from './scope.ts';
+import { applied, decline, indent, Script } from './script.ts';
+import { type Draw, type Form, filled, HOLE, type LeanVector, type Terms } from './space.ts';
+import { counterOf } from './statement.ts';
 
 /** The Lean terms of a formula's bound variables, with the values of those that are vectors. */
 export interface Bindings extends NumberScope {
@@ -49,8 +49,11 @@ export const coinText = ({ draw, target }: Coin): string => `${draw.text} = ${ta
 
 /** The formula depends on a coin flip. The caller evaluates it again for both outcomes. */
 export class CoinNeeded extends Error {
-  constructor(readonly coin: Coin) {
+  readonly coin: Coin;
+
+  constructor(coin: Coin) {
     super();
+    this.coin = coin;
   }
 }
 
@@ -75,13 +78,21 @@ export abstract class Evaluator {
   readonly space: Space;
   /** The equations so far. If the method flips a coin, each outcome has its own evaluator and equations. */
   script: Script;
+  readonly numbers: Numbers;
+  readonly terms: Terms;
+  readonly state: KnownState;
+  readonly flip?: { readonly coin: Coin; readonly outcome: boolean };
 
   constructor(
-    readonly numbers: Numbers,
-    readonly terms: Terms,
-    readonly state: KnownState,
-    readonly flip?: { readonly coin: Coin; readonly outcome: boolean },
+    numbers: Numbers,
+    terms: Terms,
+    state: KnownState,
+    flip?: { readonly coin: Coin; readonly outcome: boolean },
   ) {
+    this.numbers = numbers;
+    this.terms = terms;
+    this.state = state;
+    this.flip = flip;
     [this.printer, this.space] = [numbers.printer, terms.space];
     this.script = new Script(numbers.script);
   }

@@ -6,25 +6,25 @@
  * the Lean terms of a formula's bound variables (`scope.ts`).
  */
 
-import { append } from '../../../common/arrays.js';
-import { quantifiedIn } from '../../../language/check/condition.js';
-import { apply, COUNTER, magnitude, NOW, sampledComponent } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Reference } from '../../../language/ir/nodes.js';
-import { isDraw } from '../../../language/ir/randomness.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { Node } from '../../../language/syntax/ast.js';
-import { type Condition, symbolNamed } from '../checker/assumptions.js';
-import { conditionName, type Invariants, jensen, RECORDED, splitName } from '../checker/facts.js';
-import { COMPONENT } from '../checker/obligation.js';
-import { single } from '../checker/space.js';
-import { has } from './coordinates.js';
-import { type Bindings, bind, type Value } from './evaluator.js';
-import type { Oracles, PointFact } from './oracles.js';
-import { gossipStep } from './printer.js';
-import { at, type Count, count, countText, shifted, withTerm } from './scope.js';
-import { applied, atom, decline } from './script.js';
-import type { MeanFact } from './space.js';
-import { functionOf } from './statement.js';
+import { append } from '../../../common/arrays.ts';
+import { quantifiedIn } from '../../../language/check/condition.ts';
+import { apply, COUNTER, magnitude, NOW, sampledComponent } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Reference } from '../../../language/ir/nodes.ts';
+import { isDraw } from '../../../language/ir/randomness.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { Node } from '../../../language/syntax/ast.ts';
+import { type Condition, symbolNamed } from '../checker/assumptions.ts';
+import { conditionName, type Invariants, jensen, RECORDED, splitName } from '../checker/facts.ts';
+import { COMPONENT } from '../checker/obligation.ts';
+import { single } from '../checker/space.ts';
+import { has } from './coordinates.ts';
+import { type Bindings, bind, type Value } from './evaluator.ts';
+import type { Oracles, PointFact } from './oracles.ts';
+import { gossipStep } from './printer.ts';
+import { at, type Count, count, countText, shifted, withTerm } from './scope.ts';
+import { applied, atom, decline } from './script.ts';
+import type { MeanFact } from './space.ts';
+import { functionOf } from './statement.ts';
 
 /** A fact that holds for every outcome of the random draws, or only on average. */
 export type Fact = PointFact | MeanFact;
@@ -46,11 +46,15 @@ interface Occurrence {
 
 /** Looks up the named inequalities in one symbolic run. */
 export class LeanFacts {
-  constructor(
-    private readonly run: Oracles,
-    private readonly invariants: Invariants,
-    private readonly proofOf: InvariantProof,
-  ) {}
+  private readonly run: Oracles;
+  private readonly invariants: Invariants;
+  private readonly proofOf: InvariantProof;
+
+  constructor(run: Oracles, invariants: Invariants, proofOf: InvariantProof) {
+    this.run = run;
+    this.invariants = invariants;
+    this.proofOf = proofOf;
+  }
 
   private get statement() {
     return this.run.printer.model.statement;

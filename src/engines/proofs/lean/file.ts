@@ -3,14 +3,14 @@
  * definitions, lemmas and tactics in `Boundlab/`.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { soleSymbol } from '../../../language/ir/formula.js';
-import type { Proof } from '../../../model/definitions/proof.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { argumentStability } from '../../../model/library/measures/generalization.js';
-import { readStatement } from '../checker/statement.js';
-import { SOURCES } from './prelude.generated.js';
-import { writeTheorem } from './theorem.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { soleSymbol } from '../../../language/ir/formula.ts';
+import type { Proof } from '../../../model/definitions/proof.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { argumentStability } from '../../../model/library/measures/generalization.ts';
+import { readStatement } from '../checker/statement.ts';
+import { SOURCES } from './prelude.generated.ts';
+import { writeTheorem } from './theorem.ts';
 
 /** The version of Lean that the files are for. */
 export const LEAN_VERSION = '4.33';

@@ -7,24 +7,24 @@
  * flips a coin, there is one symbolic run for each outcome.
  */
 
-import { NOW } from '../../../language/ir/build.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { discharge, type Goal } from '../checker/check.js';
-import { type Fraction, isZero, MINUS_ONE, negate, ONE } from '../checker/field.js';
-import { type Obligation, STEP_SIZE } from '../checker/obligation.js';
-import { NUMBER } from '../checker/problem.js';
-import { nodesOf } from '../checker/run.js';
-import { type Basis as CheckerBasis, type ProofVector as CheckerVector, NOTHING, single } from '../checker/space.js';
-import { HINTS } from '../hints.js';
-import type { FoundSquare } from '../squares.js';
-import { has } from './coordinates.js';
-import { type Coin, CoinNeeded, coinText, type KnownState } from './evaluator.js';
-import { type Fact, type InvariantProof, LeanFacts } from './facts.js';
-import type { Numbers } from './numbers.js';
-import { Oracles } from './oracles.js';
-import type { Printer } from './printer.js';
-import { at, cast, shifted } from './scope.js';
-import { bullet, decline } from './script.js';
+import { NOW } from '../../../language/ir/build.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { discharge, type Goal } from '../checker/check.ts';
+import { type Fraction, isZero, MINUS_ONE, negate, ONE } from '../checker/field.ts';
+import { type Obligation, STEP_SIZE } from '../checker/obligation.ts';
+import { NUMBER } from '../checker/problem.ts';
+import { nodesOf } from '../checker/run.ts';
+import { type Basis as CheckerBasis, type ProofVector as CheckerVector, NOTHING, single } from '../checker/space.ts';
+import { HINTS } from '../hints.ts';
+import type { FoundSquare } from '../squares.ts';
+import { has } from './coordinates.ts';
+import { type Coin, CoinNeeded, coinText, type KnownState } from './evaluator.ts';
+import { type Fact, type InvariantProof, LeanFacts } from './facts.ts';
+import type { Numbers } from './numbers.ts';
+import { Oracles } from './oracles.ts';
+import type { Printer } from './printer.ts';
+import { at, cast, shifted } from './scope.ts';
+import { bullet, decline } from './script.ts';
 import {
   type Atom,
   type Basis,
@@ -36,8 +36,8 @@ import {
   SLOTS,
   Terms,
   type Weighted,
-} from './space.js';
-import { claimText, expectationOf, isVarying } from './statement.js';
+} from './space.ts';
+import { claimText, expectationOf, isVarying } from './statement.ts';
 
 /**
  * A multiple of a fact. `text` is the weight as a Lean term, written so that its sign is evident if the fact is an

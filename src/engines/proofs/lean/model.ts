@@ -7,13 +7,13 @@
  * is a variable or a hypothesis in the header of the Lean theorem.
  */
 
-import { apply, COUNT, conditional, HORIZON, literal, NOW, reference, variable } from '../../../language/ir/build.js';
-import type { Expr, Statement as Line, Reference, Variable } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { isDeterministic } from '../checker/history.js';
-import type { ArbitrarySequence } from '../checker/hypotheses.js';
-import type { ProofStatement } from '../checker/statement.js';
-import { decline } from './script.js';
+import { apply, COUNT, conditional, HORIZON, literal, NOW, reference, variable } from '../../../language/ir/build.ts';
+import type { Expr, Statement as Line, Reference, Variable } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { isDeterministic } from '../checker/history.ts';
+import type { ArbitrarySequence } from '../checker/hypotheses.ts';
+import type { ProofStatement } from '../checker/statement.ts';
+import { decline } from './script.ts';
 
 /** Lean's keywords, and the names that statements and proofs take from the prelude. */
 const RESERVED = [
@@ -65,8 +65,10 @@ export class Model {
   isClosed = false;
   private readonly names = new Map<unknown, string>();
   private readonly declared = new Set<unknown>();
+  readonly statement: ProofStatement;
 
-  constructor(readonly statement: ProofStatement) {
+  constructor(statement: ProofStatement) {
+    this.statement = statement;
     const { rule, choices, expressions, inExpectation } = statement;
     const loops = IR.allStatements(rule.statements).filter((line) => line.kind === 'repeat');
     if (loops.length > 1) decline('the method has several loops');

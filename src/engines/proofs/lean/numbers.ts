@@ -7,25 +7,25 @@
  * variables (`scope.ts`).
  */
 
-import { append } from '../../../common/arrays.js';
-import { COUNTER, HORIZON, reference } from '../../../language/ir/build.js';
-import type { Limit } from '../../../language/ir/inequalities.js';
-import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.js';
-import { isOfRun } from '../../../language/ir/time.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { Environment } from '../checker/evaluator.js';
-import { type Fraction, fraction, integerOf, negate, ZERO } from '../checker/field.js';
-import { keyOfTerms } from '../checker/history.js';
-import type { ArbitrarySequence } from '../checker/hypotheses.js';
-import { Obligation, type Setting, type Stage } from '../checker/obligation.js';
-import type { SymbolicRun } from '../checker/oracles.js';
-import { EmptyRegion } from '../checker/region.js';
-import { canonicalKey } from '../checker/statement.js';
-import { type Observer, parametrize } from '../parametrization.js';
-import { type Coordinate, Coordinates, has, type RegionSymbol, type Sign, type Signed } from './coordinates.js';
-import type { Printer } from './printer.js';
-import { at, type Count, cast, count, countText, type Scope, shifted } from './scope.js';
-import { applied, decline, type Script } from './script.js';
+import { append } from '../../../common/arrays.ts';
+import { COUNTER, HORIZON, reference } from '../../../language/ir/build.ts';
+import type { Limit } from '../../../language/ir/inequalities.ts';
+import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { Environment } from '../checker/evaluator.ts';
+import { type Fraction, fraction, integerOf, negate, ZERO } from '../checker/field.ts';
+import { keyOfTerms } from '../checker/history.ts';
+import type { ArbitrarySequence } from '../checker/hypotheses.ts';
+import { Obligation, type Setting, type Stage } from '../checker/obligation.ts';
+import type { SymbolicRun } from '../checker/oracles.ts';
+import { EmptyRegion } from '../checker/region.ts';
+import { canonicalKey } from '../checker/statement.ts';
+import { type Observer, parametrize } from '../parametrization.ts';
+import { type Coordinate, Coordinates, has, type RegionSymbol, type Sign, type Signed } from './coordinates.ts';
+import type { Printer } from './printer.ts';
+import { at, type Count, cast, count, countText, type Scope, shifted } from './scope.ts';
+import { applied, decline, type Script } from './script.ts';
 
 /** A scope that also has the values of its bound numbers. */
 export interface NumberScope extends Scope {
@@ -47,13 +47,12 @@ export class Numbers {
   private run!: SymbolicRun;
   private readonly linked = new Set<string>();
   private readonly history: number;
+  readonly printer: Printer;
+  readonly script: Script;
 
-  constructor(
-    readonly printer: Printer,
-    readonly script: Script,
-    setting: Setting,
-    stage: Stage,
-  ) {
+  constructor(printer: Printer, script: Script, setting: Setting, stage: Stage) {
+    this.printer = printer;
+    this.script = script;
     this.history = 'history' in stage ? stage.history : 0;
     this.k = 'k' in stage ? count('', stage.k) : count(ORIGIN, stage.history);
     const observer: Observer = {

@@ -7,17 +7,17 @@
  * regularizer or the feasible set, and 'A', 'B' and 'T' for operators. The center is the solution x*.
  */
 
-import { literal, oracleIndices, sampledComponent } from '../../../language/ir/build.js';
-import type { Expr, ExprOf } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { type Fraction, fraction, MINUS_ONE, negate, ONE } from '../checker/field.js';
-import { NOTHING, single } from '../checker/space.js';
-import { AssumptionProofs, feasibleText } from './assumptionProofs.js';
-import { type Bindings, Evaluator, type Value } from './evaluator.js';
-import { gossipStep } from './printer.js';
-import { OPERATORS } from './problem.js';
-import { cast } from './scope.js';
-import { applied, atom, decline } from './script.js';
+import { literal, oracleIndices, sampledComponent } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { type Fraction, fraction, MINUS_ONE, negate, ONE } from '../checker/field.ts';
+import { NOTHING, single } from '../checker/space.ts';
+import { AssumptionProofs, feasibleText } from './assumptionProofs.ts';
+import { type Bindings, Evaluator, type Value } from './evaluator.ts';
+import { gossipStep } from './printer.ts';
+import { OPERATORS } from './problem.ts';
+import { cast } from './scope.ts';
+import { applied, atom, decline } from './script.ts';
 import {
   type Basis,
   type Draw,
@@ -27,7 +27,7 @@ import {
   type LeanVector,
   type MeanFact,
   type Weighted,
-} from './space.js';
+} from './space.ts';
 
 type Call = ExprOf<'oracle'>;
 

@@ -7,7 +7,7 @@
  * or worker, and a round is one pass of the method's inner loop. `problem.ts` prints the oracle calls.
  */
 
-import { START } from '../../../language/check/condition.js';
+import { START } from '../../../language/check/condition.ts';
 import {
   apply,
   COUNT,
@@ -17,15 +17,15 @@ import {
   NOW,
   oracleIndices,
   reference,
-} from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.js';
-import { isOfRun } from '../../../language/ir/time.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { TextPrinter } from '../../../language/print/text.js';
-import type { Equation, Model, Site } from './model.js';
-import { LeanProblem } from './problem.js';
-import { at, type Count, cast, count, countText, type Scope, shifted, withTerm } from './scope.js';
-import { applied, atom, decline } from './script.js';
+} from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { TextPrinter } from '../../../language/print/text.ts';
+import type { Equation, Model, Site } from './model.ts';
+import { LeanProblem } from './problem.ts';
+import { at, type Count, cast, count, countText, type Scope, shifted, withTerm } from './scope.ts';
+import { applied, atom, decline } from './script.ts';
 
 /** The precedences of Lean's operators. */
 const RELATION = 50;
@@ -54,8 +54,10 @@ type Printed = readonly [text: string, precedence: number];
 /** Prints formulas as Lean terms. */
 export class Printer {
   readonly problem: LeanProblem;
+  readonly model: Model;
 
-  constructor(readonly model: Model) {
+  constructor(model: Model) {
+    this.model = model;
     this.problem = new LeanProblem(this);
   }
 

@@ -6,13 +6,13 @@
  * probability distribution (see `Boundlab/`). A fact is the name of an assumption, such as 'smooth'.
  */
 
-import { COUNT, COUNTER, HORIZON, reference, sampledComponent } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Query, Reference, Variable } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { ArbitrarySequence } from '../checker/hypotheses.js';
-import type { Model, Site } from './model.js';
-import type { Count, Scope } from './scope.js';
-import { applied, atom, decline } from './script.js';
+import { COUNT, COUNTER, HORIZON, reference, sampledComponent } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Query, Reference, Variable } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { ArbitrarySequence } from '../checker/hypotheses.ts';
+import type { Model, Site } from './model.ts';
+import type { Count, Scope } from './scope.ts';
+import { applied, atom, decline } from './script.ts';
 
 type Call = ExprOf<'oracle'>;
 
@@ -39,8 +39,10 @@ export class LeanProblem {
   readonly has: (fact: string) => boolean;
   /** The definitions that only the proof uses, as tactics that introduce them. */
   readonly auxiliary: string[] = [];
+  private readonly printer: Printer;
 
-  constructor(private readonly printer: Printer) {
+  constructor(printer: Printer) {
+    this.printer = printer;
     this.model = printer.model;
     this.has = this.model.statement.assumptions.has;
   }

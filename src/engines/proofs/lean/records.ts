@@ -3,18 +3,18 @@
  * text, which shows whether the result is still current.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Query } from '../../../language/ir/nodes.js';
-import { isQuery } from '../../../language/ir/traverse.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Proof } from '../../../model/definitions/proof.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { hash } from '../../../numerics/random.js';
-import { casesOf } from '../checker/check.js';
-import { nodesOf } from '../checker/run.js';
-import { canonicalKey, readStatement } from '../checker/statement.js';
-import { printerOf } from '../notation.js';
-import { leanFile, theoremText } from './file.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Query } from '../../../language/ir/nodes.ts';
+import { isQuery } from '../../../language/ir/traverse.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Proof } from '../../../model/definitions/proof.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { hash } from '../../../numerics/random.ts';
+import { casesOf } from '../checker/check.ts';
+import { nodesOf } from '../checker/run.ts';
+import { canonicalKey, readStatement } from '../checker/statement.ts';
+import { printerOf } from '../notation.ts';
+import { leanFile, theoremText } from './file.ts';
 
 /** An entry of `scenarios/survey/results/lean.json`. */
 export interface LeanRecord {

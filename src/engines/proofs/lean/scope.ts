@@ -5,9 +5,9 @@
  * term plus an integer, which can be shifted without parsing the term.
  */
 
-import { COUNTER } from '../../../language/ir/build.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import type { Equation } from './model.js';
+import { COUNTER } from '../../../language/ir/build.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import type { Equation } from './model.ts';
 
 /**
  * The natural number `base + offset`, such as `k + 1`. `base` is a Lean term, and is empty if the number is a constant.

@@ -3,7 +3,7 @@
  * that print Lean syntax. `fact` is our faster variant of Lean's `have`.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
+import { UnsupportedError } from '../../../common/errors.ts';
 
 /** Stops the export of a claim that is proved, but uses something that the export does not translate. */
 export function decline(reason: string): never {
@@ -36,9 +36,11 @@ export class Script {
   readonly lines: string[] = [];
   private readonly names = new Map<string, string>();
   private readonly counter: { value: number };
+  private readonly outer?: Script;
 
   /** @param outer - The enclosing block, whose statements are in scope. */
-  constructor(private readonly outer?: Script) {
+  constructor(outer?: Script) {
+    this.outer = outer;
     this.counter = outer?.counter ?? { value: 0 };
   }
 

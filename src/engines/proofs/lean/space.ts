@@ -7,10 +7,10 @@
  * has a proof that its mean is 0.
  */
 
-import type { Fraction } from '../checker/field.js';
-import { NOTHING, type Space, single } from '../checker/space.js';
-import type { Coordinates, Sign } from './coordinates.js';
-import { applied, decline } from './script.js';
+import type { Fraction } from '../checker/field.ts';
+import { NOTHING, type Space, single } from '../checker/space.ts';
+import type { Coordinates, Sign } from './coordinates.ts';
+import { applied, decline } from './script.ts';
 
 /** The placeholder for the index in the Lean term of a table's entry. */
 export const HOLE = '§';
@@ -91,11 +91,13 @@ export class Terms {
   private readonly expansions = new Map<string, string>();
   private readonly tables = new Map<string, Table>();
   private readonly calls: { head: string; args: readonly LeanVector[]; text: string }[] = [];
+  readonly space: Space;
+  readonly coordinates: Coordinates;
 
-  constructor(
-    readonly space: Space,
-    readonly coordinates: Coordinates,
-  ) {}
+  constructor(space: Space, coordinates: Coordinates) {
+    this.space = space;
+    this.coordinates = coordinates;
+  }
 
   /** Returns the index over which the proof averages tables of a size. */
   slot(size: string): string {

@@ -6,19 +6,19 @@
  * condition is an inequality that an assumption states or implies.
  */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import { quantifiedIn } from '../../../language/check/condition.js';
-import { apply, COUNTER, HORIZON, literal, NOW, reference } from '../../../language/ir/build.js';
-import type { Expr, ExprOf } from '../../../language/ir/nodes.js';
-import { isDraw } from '../../../language/ir/randomness.js';
-import { isOfRun } from '../../../language/ir/time.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { type Condition, mentionsStart, symbolNamed } from '../checker/assumptions.js';
-import { type Equation, isChoice } from './model.js';
-import type { Printer } from './printer.js';
-import { at, count, type Scope, withTerm } from './scope.js';
-import { applied, atom, decline, forAll } from './script.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { quantifiedIn } from '../../../language/check/condition.ts';
+import { apply, COUNTER, HORIZON, literal, NOW, reference } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf } from '../../../language/ir/nodes.ts';
+import { isDraw } from '../../../language/ir/randomness.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { type Condition, mentionsStart, symbolNamed } from '../checker/assumptions.ts';
+import { type Equation, isChoice } from './model.ts';
+import type { Printer } from './printer.ts';
+import { at, count, type Scope, withTerm } from './scope.ts';
+import { applied, atom, decline, forAll } from './script.ts';
 
 /** The implied conditions that only restate a definition. They become hypotheses without a derivation. */
 const DEFINITIONS = ['diameter', 'radius', 'convex-losses', 'coordinate-descent'];

@@ -26,27 +26,27 @@
  * `count(ORIGIN, 1)` the iteration m' + 1, and `Numbers` evaluates scalars under the hypotheses of a stage.
  */
 
-import { NOW, reference } from '../../../language/ir/build.js';
-import type { Expr, Reference } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { Proof, ProofCase } from '../../../model/definitions/proof.js';
-import { casesOf, type Goal, goalsOf } from '../checker/check.js';
-import { COMPONENT, hasPositiveGap, isVectorEquation, type Setting, type Stage } from '../checker/obligation.js';
-import { sampleNumber } from '../checker/oracles.js';
-import { nodesOf } from '../checker/run.js';
-import { selectionOf } from '../checker/selection.js';
-import type { ProofStatement } from '../checker/statement.js';
-import { feasibleText } from './assumptionProofs.js';
-import { has } from './coordinates.js';
-import type { KnownState } from './evaluator.js';
-import type { InvariantProof } from './facts.js';
-import { byOutcome, forEachOutcome, proveGoal } from './identity.js';
-import { type Equation, isChoice, Model } from './model.js';
-import { Numbers, ORIGIN } from './numbers.js';
-import { Printer } from './printer.js';
-import { at, type Count, count, countText, shifted, withTerm } from './scope.js';
-import { applied, bullet, decline, forAll, indent, Script } from './script.js';
-import { causalityName, counterOf, equationText, expectationOf, writeStatement } from './statement.js';
+import { NOW, reference } from '../../../language/ir/build.ts';
+import type { Expr, Reference } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { Proof, ProofCase } from '../../../model/definitions/proof.ts';
+import { casesOf, type Goal, goalsOf } from '../checker/check.ts';
+import { COMPONENT, hasPositiveGap, isVectorEquation, type Setting, type Stage } from '../checker/obligation.ts';
+import { sampleNumber } from '../checker/oracles.ts';
+import { nodesOf } from '../checker/run.ts';
+import { selectionOf } from '../checker/selection.ts';
+import type { ProofStatement } from '../checker/statement.ts';
+import { feasibleText } from './assumptionProofs.ts';
+import { has } from './coordinates.ts';
+import type { KnownState } from './evaluator.ts';
+import type { InvariantProof } from './facts.ts';
+import { byOutcome, forEachOutcome, proveGoal } from './identity.ts';
+import { type Equation, isChoice, Model } from './model.ts';
+import { Numbers, ORIGIN } from './numbers.ts';
+import { Printer } from './printer.ts';
+import { at, type Count, count, countText, shifted, withTerm } from './scope.ts';
+import { applied, bullet, decline, forAll, indent, Script } from './script.ts';
+import { causalityName, counterOf, equationText, expectationOf, writeStatement } from './statement.ts';
 
 interface Case {
   readonly setting: Setting;
@@ -74,12 +74,14 @@ const NO_STATE: KnownState = { equations: [], feasible: new Map() };
 /** The proof of one case. */
 class CaseProof {
   private readonly k: string;
+  private readonly printer: Printer;
+  private readonly setting: Setting;
+  private readonly outer: Script;
 
-  constructor(
-    private readonly printer: Printer,
-    private readonly setting: Setting,
-    private readonly outer: Script,
-  ) {
+  constructor(printer: Printer, setting: Setting, outer: Script) {
+    this.printer = printer;
+    this.setting = setting;
+    this.outer = outer;
     this.k = counterOf(printer);
   }
 

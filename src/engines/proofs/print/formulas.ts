@@ -1,16 +1,16 @@
 /** Typesets the formulas of a proof in the symbols of its theorem, and names the inequalities that a proof uses. */
 
-import { apply, COUNTER, literal, NOW, reference, TIME, variable } from '../../../language/ir/build.js';
-import type { Expr, Reference, Variable } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { DefiningLine, Theorem } from '../../../model/definitions/theorem.js';
-import { Typesetter } from '../../../model/simulation/text/claimLatex.js';
-import { isDeterministic } from '../checker/history.js';
-import { COMPONENT, parseIn, STEP_SIZE } from '../checker/obligation.js';
-import { canonicalKey, type ProofStatement } from '../checker/statement.js';
-import { unlessCheckerRejects } from '../rejections.js';
-import { tidy } from './tidy.js';
-import { squared } from './vectors.js';
+import { apply, COUNTER, literal, NOW, reference, TIME, variable } from '../../../language/ir/build.ts';
+import type { Expr, Reference, Variable } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { DefiningLine, Theorem } from '../../../model/definitions/theorem.ts';
+import { Typesetter } from '../../../model/simulation/text/claimLatex.ts';
+import { isDeterministic } from '../checker/history.ts';
+import { COMPONENT, parseIn, STEP_SIZE } from '../checker/obligation.ts';
+import { canonicalKey, type ProofStatement } from '../checker/statement.ts';
+import { unlessCheckerRejects } from '../rejections.ts';
+import { tidy } from './tidy.ts';
+import { squared } from './vectors.ts';
 
 /** A paragraph with formulas between dollar signs, a displayed formula, or the heading of a step. */
 export type Line = string | { readonly formula: string } | { readonly heading: string };
@@ -62,11 +62,10 @@ export class FormulaPrinter {
   sequences: DefiningLine[] = [];
   /** The terms of these sequences, by the keys of their formulas. */
   private readonly terms = new Map<string, Expr>();
+  readonly statement: ProofStatement;
 
-  constructor(
-    theorem: Theorem,
-    readonly statement: ProofStatement,
-  ) {
+  constructor(theorem: Theorem, statement: ProofStatement) {
+    this.statement = statement;
     this.typesetter = new Typesetter(theorem);
     this.definitions = Object.entries(theorem.definitions).flatMap(([name, [{ target }]]) => {
       const value =

@@ -9,26 +9,26 @@ import {
   SCALAR,
   sampledComponent,
   variable,
-} from '../../../language/ir/build.js';
-import { symbolic } from '../../../language/ir/formula.js';
-import type { Expr, Statement } from '../../../language/ir/nodes.js';
-import { parameterKey } from '../../../language/ir/symbols.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { leavesOf, type Proof, type ProofCase } from '../../../model/definitions/proof.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { distinctRequirements, isCondition } from '../../../model/problems/assumption.js';
-import { statedAssumption } from '../../../model/problems/statedAssumption.js';
-import { modeledDefinition } from '../checker/assumptions.js';
-import { casesOf, type Goal, goalsOf } from '../checker/check.js';
-import { conditionName, splitName } from '../checker/facts.js';
-import { isDeterministic } from '../checker/history.js';
-import { COMPONENT, type Setting } from '../checker/obligation.js';
-import { type ProofStatement, readStatement } from '../checker/statement.js';
-import { unlessCheckerRejects } from '../rejections.js';
-import { FormulaPrinter, type Line, titleOf, wordsOf } from './formulas.js';
-import { stepLines, type VectorNamer } from './step.js';
-import { partlyUpdated } from './vectors.js';
+} from '../../../language/ir/build.ts';
+import { symbolic } from '../../../language/ir/formula.ts';
+import type { Expr, Statement } from '../../../language/ir/nodes.ts';
+import { parameterKey } from '../../../language/ir/symbols.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { leavesOf, type Proof, type ProofCase } from '../../../model/definitions/proof.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { distinctRequirements, isCondition } from '../../../model/problems/assumption.ts';
+import { statedAssumption } from '../../../model/problems/statedAssumption.ts';
+import { modeledDefinition } from '../checker/assumptions.ts';
+import { casesOf, type Goal, goalsOf } from '../checker/check.ts';
+import { conditionName, splitName } from '../checker/facts.ts';
+import { isDeterministic } from '../checker/history.ts';
+import { COMPONENT, type Setting } from '../checker/obligation.ts';
+import { type ProofStatement, readStatement } from '../checker/statement.ts';
+import { unlessCheckerRejects } from '../rejections.ts';
+import { FormulaPrinter, type Line, titleOf, wordsOf } from './formulas.ts';
+import { stepLines, type VectorNamer } from './step.ts';
+import { partlyUpdated } from './vectors.ts';
 
 export interface PrintedProof {
   readonly proposition: readonly Line[];

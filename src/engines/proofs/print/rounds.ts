@@ -4,10 +4,10 @@
  * round later.
  */
 
-import { literal, reference, variable } from '../../../language/ir/build.js';
-import type { Expr, Reference, UpdateRule, Variable } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { ROUND, type Round } from '../checker/loops.js';
+import { literal, reference, variable } from '../../../language/ir/build.ts';
+import type { Expr, Reference, UpdateRule, Variable } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { ROUND, type Round } from '../checker/loops.ts';
 
 const loopOf = ({ statements }: UpdateRule) => statements.find((line) => line.kind === 'repeat');
 

@@ -10,28 +10,28 @@
  *     Nothing remains.
  */
 
-import { COMPONENT as ANY_COMPONENT, quantifiedIn, START } from '../../../language/check/condition.js';
-import * as build from '../../../language/ir/build.js';
-import { apply, literal, magnitude, NOW, reference } from '../../../language/ir/build.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { isDraw } from '../../../language/ir/randomness.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { Node } from '../../../language/syntax/ast.js';
-import { withTarget } from '../../../model/problems/conditions/targets.js';
-import type { Condition } from '../checker/assumptions.js';
-import { discharge, type Goal } from '../checker/check.js';
-import { atIteration, type ProofRelation } from '../checker/evaluator.js';
-import { conditionName, type Invariant, jensen, ProofFacts, splitName } from '../checker/facts.js';
-import { type Fraction, integerOf, isZero, ONE } from '../checker/field.js';
-import { COMPONENT, type Obligation, type Setting } from '../checker/obligation.js';
-import type { SymbolicRun } from '../checker/oracles.js';
-import { type Basis, isAveraged } from '../checker/space.js';
-import { HINTS } from '../hints.js';
-import { namedObligation } from '../namedObligation.js';
-import { unlessCheckerRejects } from '../rejections.js';
-import { type FormulaPrinter, type Line, titleOf, wordsOf } from './formulas.js';
-import { inRound } from './rounds.js';
-import { type KnownVector, squared, type Term, VectorPrinter } from './vectors.js';
+import { COMPONENT as ANY_COMPONENT, quantifiedIn, START } from '../../../language/check/condition.ts';
+import * as build from '../../../language/ir/build.ts';
+import { apply, literal, magnitude, NOW, reference } from '../../../language/ir/build.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { isDraw } from '../../../language/ir/randomness.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { Node } from '../../../language/syntax/ast.ts';
+import { withTarget } from '../../../model/problems/conditions/targets.ts';
+import type { Condition } from '../checker/assumptions.ts';
+import { discharge, type Goal } from '../checker/check.ts';
+import { atIteration, type ProofRelation } from '../checker/evaluator.ts';
+import { conditionName, type Invariant, jensen, ProofFacts, splitName } from '../checker/facts.ts';
+import { type Fraction, integerOf, isZero, ONE } from '../checker/field.ts';
+import { COMPONENT, type Obligation, type Setting } from '../checker/obligation.ts';
+import type { SymbolicRun } from '../checker/oracles.ts';
+import { type Basis, isAveraged } from '../checker/space.ts';
+import { HINTS } from '../hints.ts';
+import { namedObligation } from '../namedObligation.ts';
+import { unlessCheckerRejects } from '../rejections.ts';
+import { type FormulaPrinter, type Line, titleOf, wordsOf } from './formulas.ts';
+import { inRound } from './rounds.ts';
+import { type KnownVector, squared, type Term, VectorPrinter } from './vectors.ts';
 
 /** Why the inequalities hold that do not come from an assumption. */
 const BUILT_IN: Readonly<Record<string, string>> = {
@@ -83,13 +83,21 @@ class StepPrinter {
   private vectors: VectorPrinter;
   /** The formulas that have been displayed. */
   private readonly shown: Expr[] = [];
+  private readonly obligation: Obligation;
+  private readonly goal: Goal;
+  private readonly formulas: FormulaPrinter;
+  private readonly newVectors: (step: StepPrinter) => VectorPrinter;
 
   constructor(
-    private readonly obligation: Obligation,
-    private readonly goal: Goal,
-    private readonly formulas: FormulaPrinter,
-    private readonly newVectors: (step: StepPrinter) => VectorPrinter,
+    obligation: Obligation,
+    goal: Goal,
+    formulas: FormulaPrinter,
+    newVectors: (step: StepPrinter) => VectorPrinter,
   ) {
+    this.obligation = obligation;
+    this.goal = goal;
+    this.formulas = formulas;
+    this.newVectors = newVectors;
     this.facts = new ProofFacts(obligation, goal.invariants);
     this.vectors = newVectors(this);
   }

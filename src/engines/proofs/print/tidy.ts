@@ -1,8 +1,8 @@
 /** Removes what a person would not write from the instance of an inequality: `a - -L*(x - (x - u))` is `a + L*u`. */
 
-import { apply, literal } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
+import { apply, literal } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
 
 const isZero = (part: Expr): boolean => IR.isLiteral(part, 0);
 

@@ -13,18 +13,18 @@
  * Two basis vectors may have the same description, such as "deviation of a gradient", but never the same formula.
  */
 
-import { append } from '../../../common/arrays.js';
-import { memoizeByText } from '../../../common/lazy.js';
-import * as build from '../../../language/ir/build.js';
-import { apply, COUNT, literal, magnitude, NOW, POINT, reference, SCALAR } from '../../../language/ir/build.js';
-import type { Expr, Reference, UpdateRule, Variable } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { DefiningLine } from '../../../model/definitions/theorem.js';
-import { atIteration, type Environment, type ProofRelation } from '../checker/evaluator.js';
-import { type Fraction, fraction, integerOf, isZero, negate, ONE, reject, ZERO } from '../checker/field.js';
-import { ROUND } from '../checker/loops.js';
-import { COMPONENT, type Obligation, STEP_SIZE } from '../checker/obligation.js';
-import { type SymbolicRun, sampleNumber } from '../checker/oracles.js';
+import { append } from '../../../common/arrays.ts';
+import { memoizeByText } from '../../../common/lazy.ts';
+import * as build from '../../../language/ir/build.ts';
+import { apply, COUNT, literal, magnitude, NOW, POINT, reference, SCALAR } from '../../../language/ir/build.ts';
+import type { Expr, Reference, UpdateRule, Variable } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { DefiningLine } from '../../../model/definitions/theorem.ts';
+import { atIteration, type Environment, type ProofRelation } from '../checker/evaluator.ts';
+import { type Fraction, fraction, integerOf, isZero, negate, ONE, reject, ZERO } from '../checker/field.ts';
+import { ROUND } from '../checker/loops.ts';
+import { COMPONENT, type Obligation, STEP_SIZE } from '../checker/obligation.ts';
+import { type SymbolicRun, sampleNumber } from '../checker/oracles.ts';
 import {
   type Atom,
   type Basis,
@@ -35,11 +35,11 @@ import {
   type ProofVector,
   STORED,
   single,
-} from '../checker/space.js';
-import type { CoordinateNames } from '../notation.js';
-import { unlessCheckerRejects } from '../rejections.js';
-import { divide, rowOf } from '../squares.js';
-import { isOfLoop, primed } from './rounds.js';
+} from '../checker/space.ts';
+import type { CoordinateNames } from '../notation.ts';
+import { unlessCheckerRejects } from '../rejections.ts';
+import { divide, rowOf } from '../squares.ts';
+import { isOfLoop, primed } from './rounds.ts';
 
 /** A formula with its value in one run. Within a loop, the formula has that value only in one pass. */
 export interface KnownVector {
@@ -83,14 +83,27 @@ export class VectorPrinter {
   private readonly known: KnownVector[];
   /** Basis vectors that occur only in a sum with a later one, which stands for that sum. */
   private readonly merged = new Set<Basis>();
+  private readonly obligation: Obligation;
+  private readonly coordinates: CoordinateNames;
+  private readonly definitions: readonly DefiningLine[];
+  private readonly nameFor: (definition: KnownVector, basis: Basis) => Expr;
 
   /** @param nameFor - Returns the name of a formula, which is the same throughout the proof. */
   constructor(
-    private readonly obligation: Obligation,
-    private readonly coordinates: CoordinateNames,
-    private readonly definitions: readonly DefiningLine[],
-    private readonly nameFor: (definition: KnownVector, basis: Basis) => Expr,
+    obligation: Obligation,
+    coordinates: CoordinateNames,
+    definitions: readonly DefiningLine[],
+    nameFor: (definition: KnownVector, basis: Basis) => Expr,
   ) {
+    this.obligation = obligation;
+    this.coordinates = coordinates;
+    this.definitions = definitions;
+    this.nameFor = nameFor;
+    this.isNegative = memoizeByText(
+      (text) =>
+        text.includes('-') &&
+        !!unlessCheckerRejects(() => this.obligation.region.sign(negate(this.obligation.multiplier(text).value))),
+    );
     const { space, region, runs } = obligation;
     const known = runs.flatMap((run) => this.knownIn(run));
     const haveEqualWeights = (a: Basis, b: Basis): boolean =>
@@ -302,11 +315,7 @@ export class VectorPrinter {
     return { expr, vector: single(basis), run: runs[0] };
   }
 
-  private isNegative = memoizeByText(
-    (text) =>
-      text.includes('-') &&
-      !!unlessCheckerRejects(() => this.obligation.region.sign(negate(this.obligation.multiplier(text).value))),
-  );
+  private isNegative;
 
   private number(text: string): Expr {
     const roots = [...this.coordinates.longRoots.keys()].map((name) => build.variable(name, 'argument'));

@@ -8,16 +8,16 @@
  * The descent lemma at z is the usual proof for momentum and for error feedback on non-convex functions.
  */
 
-import { apply } from '../../../language/ir/build.js';
-import type { Expr, Reference } from '../../../language/ir/nodes.js';
-import type { ProofCase } from '../../../model/definitions/proof.js';
-import { casesOf } from '../checker/check.js';
-import { negate, ONE } from '../checker/field.js';
-import type { ProofVector } from '../checker/space.js';
-import type { ProofStatement } from '../checker/statement.js';
-import { namedObligation } from '../namedObligation.js';
-import { printerOf } from '../notation.js';
-import { unlessCheckerRejects } from '../rejections.js';
+import { apply } from '../../../language/ir/build.ts';
+import type { Expr, Reference } from '../../../language/ir/nodes.ts';
+import type { ProofCase } from '../../../model/definitions/proof.ts';
+import { casesOf } from '../checker/check.ts';
+import { negate, ONE } from '../checker/field.ts';
+import type { ProofVector } from '../checker/space.ts';
+import type { ProofStatement } from '../checker/statement.ts';
+import { namedObligation } from '../namedObligation.ts';
+import { printerOf } from '../notation.ts';
+import { unlessCheckerRejects } from '../rejections.ts';
 
 /**
  * @param part - The conditions of the case.

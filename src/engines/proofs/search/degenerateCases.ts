@@ -1,9 +1,9 @@
 /** Chooses the `assuming` of a proof. */
 
-import type { Expr, Reference } from '../../../language/ir/nodes.js';
-import { isApply, isLiteral, references, subexpressions } from '../../../language/ir/traverse.js';
-import { isSymbol, type ProofStatement } from '../checker/statement.js';
-import { printerOf } from '../notation.js';
+import type { Expr, Reference } from '../../../language/ir/nodes.ts';
+import { isApply, isLiteral, references, subexpressions } from '../../../language/ir/traverse.ts';
+import { isSymbol, type ProofStatement } from '../checker/statement.ts';
+import { printerOf } from '../notation.ts';
 
 /**
  * Returns the hypotheses that exclude degenerate cases: mu = L, and the value 0 of a constant that is a divisor or a

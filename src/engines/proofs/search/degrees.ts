@@ -1,8 +1,8 @@
 /** The order in which the search tries polynomial degrees for one template: at a point, along lines, and everywhere. */
 
-import { coordinatesOf } from '../checker/field.js';
-import type { TemplateForms } from './forms.js';
-import { type Degrees, parametersOf } from './program.js';
+import { coordinatesOf } from '../checker/field.ts';
+import type { TemplateForms } from './forms.ts';
+import { type Degrees, parametersOf } from './program.ts';
 
 /** Yields the degrees of the programs to try for one template, and receives whether each program may be feasible. */
 export function* degreesToTry(forms: TemplateForms): Generator<Degrees, void, boolean> {

@@ -23,13 +23,13 @@
  * sigma2. It is called "linear", and goes into the keys instead: with the term h^k*D^2, the step gets the key h^k*D^2.
  */
 
-import { append } from '../../../common/arrays.js';
-import { isApply } from '../../../language/ir/traverse.js';
-import { findQuotient } from '../../../numerics/exact/factoring.js';
-import { commonDivisor } from '../../../numerics/exact/integer.js';
-import * as P from '../../../numerics/exact/polynomial.js';
-import { casesOf } from '../checker/check.js';
-import { ProofFacts } from '../checker/facts.js';
+import { append } from '../../../common/arrays.ts';
+import { isApply } from '../../../language/ir/traverse.ts';
+import { findQuotient } from '../../../numerics/exact/factoring.ts';
+import { commonDivisor } from '../../../numerics/exact/integer.ts';
+import * as P from '../../../numerics/exact/polynomial.ts';
+import { casesOf } from '../checker/check.ts';
+import { ProofFacts } from '../checker/facts.ts';
 import {
   coordinate,
   coordinatesOf,
@@ -39,15 +39,15 @@ import {
   ONE,
   polynomial,
   reject,
-} from '../checker/field.js';
-import type { Obligation, Setting, Stage } from '../checker/obligation.js';
-import { type Atom, type Basis, CONSTANT, type Form, single } from '../checker/space.js';
-import type { ProofStatement } from '../checker/statement.js';
-import { namedObligation } from '../namedObligation.js';
-import { type CoordinateNames, grouped } from '../notation.js';
-import { unlessCheckerRejects } from '../rejections.js';
-import { Candidates } from './candidates.js';
-import type { Template } from './templates.js';
+} from '../checker/field.ts';
+import type { Obligation, Setting, Stage } from '../checker/obligation.ts';
+import { type Atom, type Basis, CONSTANT, type Form, single } from '../checker/space.ts';
+import type { ProofStatement } from '../checker/statement.ts';
+import { namedObligation } from '../namedObligation.ts';
+import { type CoordinateNames, grouped } from '../notation.ts';
+import { unlessCheckerRejects } from '../rejections.ts';
+import { Candidates } from './candidates.ts';
+import type { Template } from './templates.ts';
 
 /** A product of positive polynomials with integer exponents, and a positive number. */
 export interface Factor {
@@ -96,11 +96,13 @@ export class Part {
   readonly units: { readonly index: number; exponentOf(part: Basis | bigint): number }[] = [];
   raw!: { goal?: Form; now: Form[]; next: Form[]; facts: { name?: string; form: Form; isEquation: boolean }[] };
   private readonly squareAtoms = new Map<Basis, Atom>();
+  readonly obligation: Obligation;
+  readonly names: CoordinateNames;
 
-  constructor(
-    readonly obligation: Obligation,
-    readonly names: CoordinateNames,
-  ) {}
+  constructor(obligation: Obligation, names: CoordinateNames) {
+    this.obligation = obligation;
+    this.names = names;
+  }
 
   get kind(): Stage['kind'] {
     return this.obligation.stage.kind;

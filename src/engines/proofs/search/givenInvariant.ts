@@ -1,12 +1,12 @@
 /** Turns the user's invariant into templates, for which the search only has to find the multipliers. */
 
-import { apply, COUNTER, literal } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { parseIn } from '../checker/obligation.js';
-import type { ProofStatement } from '../checker/statement.js';
-import { printerOf } from '../notation.js';
-import { distinct, isGeometric, type Template } from './templates.js';
+import { apply, COUNTER, literal } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { parseIn } from '../checker/obligation.ts';
+import type { ProofStatement } from '../checker/statement.ts';
+import { printerOf } from '../notation.ts';
+import { distinct, isGeometric, type Template } from './templates.ts';
 
 /** Lists the parts of a formula that are not inside a sum or a minimum over iterations. */
 const currentParts = (expr: Expr): Expr[] =>

@@ -5,11 +5,11 @@
  * bisection. A template lists the terms that the Lyapunov function may have (`templates.ts`).
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { InstanceError, UnsupportedError } from '../../../common/errors.js';
-import { apply, literal, NOW, reference } from '../../../language/ir/build.js';
-import { evaluate } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { InstanceError, UnsupportedError } from '../../../common/errors.ts';
+import { apply, literal, NOW, reference } from '../../../language/ir/build.ts';
+import { evaluate } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
 import {
   allStatements,
   contains,
@@ -19,19 +19,19 @@ import {
   plus,
   references,
   rewrite,
-} from '../../../language/ir/traverse.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { ratio, toNumber } from '../../../numerics/exact/rational.js';
-import type { ConeProblem } from '../../../numerics/sdp/blocks/feasibility.js';
-import { coordinatesOf } from '../checker/field.js';
-import { gapAt, parseIn } from '../checker/obligation.js';
-import { type ProofStatement, readStatement } from '../checker/statement.js';
-import { printerOf } from '../notation.js';
-import { unlessCheckerRejects } from '../rejections.js';
-import { sumText } from './certificate.js';
-import { evaluateTemplate, type TemplateForms } from './forms.js';
-import { Program } from './program.js';
-import { templatesOf, usesSolution } from './templates.js';
+} from '../../../language/ir/traverse.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { ratio, toNumber } from '../../../numerics/exact/rational.ts';
+import type { ConeProblem } from '../../../numerics/sdp/blocks/feasibility.ts';
+import { coordinatesOf } from '../checker/field.ts';
+import { gapAt, parseIn } from '../checker/obligation.ts';
+import { type ProofStatement, readStatement } from '../checker/statement.ts';
+import { printerOf } from '../notation.ts';
+import { unlessCheckerRejects } from '../rejections.ts';
+import { sumText } from './certificate.ts';
+import { evaluateTemplate, type TemplateForms } from './forms.ts';
+import { Program } from './program.ts';
+import { templatesOf, usesSolution } from './templates.ts';
 
 export interface BestRate {
   /** The factor by which the Lyapunov function contracts in each iteration. */

@@ -13,22 +13,22 @@
  * other. A polynomial hypothesis is kept next to the box, and multipliers may have it as a factor (`program.ts`).
  */
 
-import { append } from '../../../common/arrays.js';
-import { apply, COUNTER, literal } from '../../../language/ir/build.js';
-import { numeralValue } from '../../../language/ir/formula.js';
-import type { Expr, ExprOf } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { ProofCase } from '../../../model/definitions/proof.js';
-import * as P from '../../../numerics/exact/polynomial.js';
-import { negated } from '../checker/check.js';
-import { coordinatesOf, polynomial } from '../checker/field.js';
-import { Obligation, parseIn, type Setting } from '../checker/obligation.js';
-import { EmptyRegion, type Region } from '../checker/region.js';
-import type { ProofStatement } from '../checker/statement.js';
-import type { NamedChange, Restriction } from '../coordinateChooser.js';
-import { CoordinateNames, printerOf } from '../notation.js';
-import { isOfMethod, RegionBuilder } from '../parametrization.js';
-import { unlessCheckerRejects } from '../rejections.js';
+import { append } from '../../../common/arrays.ts';
+import { apply, COUNTER, literal } from '../../../language/ir/build.ts';
+import { numeralValue } from '../../../language/ir/formula.ts';
+import type { Expr, ExprOf } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { ProofCase } from '../../../model/definitions/proof.ts';
+import * as P from '../../../numerics/exact/polynomial.ts';
+import { negated } from '../checker/check.ts';
+import { coordinatesOf, polynomial } from '../checker/field.ts';
+import { Obligation, parseIn, type Setting } from '../checker/obligation.ts';
+import { EmptyRegion, type Region } from '../checker/region.ts';
+import type { ProofStatement } from '../checker/statement.ts';
+import type { NamedChange, Restriction } from '../coordinateChooser.ts';
+import { CoordinateNames, printerOf } from '../notation.ts';
+import { isOfMethod, RegionBuilder } from '../parametrization.ts';
+import { unlessCheckerRejects } from '../rejections.ts';
 
 export interface RegionPlan {
   /** The conditions that follow from the hypotheses, and for each the empty case in which it fails. */
@@ -126,8 +126,10 @@ function preferred(region: Region, restrictions: readonly Restriction[]): Restri
 class Planner {
   private readonly statement: ProofStatement;
   private readonly print: (expr: Expr) => string;
+  private readonly setting: Setting;
 
-  constructor(private readonly setting: Setting) {
+  constructor(setting: Setting) {
+    this.setting = setting;
     this.statement = setting.statement;
     this.print = printerOf(setting.statement);
   }

@@ -8,12 +8,12 @@
  *     a simple number          w = (1 - b)/2
  */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import * as P from '../../../numerics/exact/polynomial.js';
-import * as Q from '../../../numerics/exact/rational.js';
-import type { Combination, ConeProblem, Unknown } from '../../../numerics/sdp/blocks/feasibility.js';
-import type { Factor } from './forms.js';
-import type { Coefficient, Layout, Program } from './program.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import * as P from '../../../numerics/exact/polynomial.ts';
+import * as Q from '../../../numerics/exact/rational.ts';
+import type { Combination, ConeProblem, Unknown } from '../../../numerics/sdp/blocks/feasibility.ts';
+import type { Factor } from './forms.ts';
+import type { Coefficient, Layout, Program } from './program.ts';
 
 /** A polynomial of the proof. It maps each monomial in the coordinates to its coefficient in terms of the unknowns. */
 type Unknowns = ReadonlyMap<bigint, Combination>;
@@ -67,12 +67,12 @@ class Simplifier {
   /** The coefficients of the Lyapunov function, and the multipliers of the inequalities that a reader sees. */
   private readonly terms: (() => Unknowns)[];
   private readonly multipliers: (() => Unknowns)[];
+  private readonly problem: ConeProblem;
+  private readonly hasWorkLeft: () => boolean;
 
-  constructor(
-    program: Program,
-    private readonly problem: ConeProblem,
-    private readonly hasWorkLeft: () => boolean,
-  ) {
+  constructor(program: Program, problem: ConeProblem, hasWorkLeft: () => boolean) {
+    this.problem = problem;
+    this.hasWorkLeft = hasWorkLeft;
     const [step] = program.layouts;
     this.terms = program.lyapunov.flatMap((powers, i) =>
       powers.map((coefficients) => () => expand(step, coefficients, program.forms.terms[i].factor)),

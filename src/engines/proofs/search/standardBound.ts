@@ -12,21 +12,21 @@
  * replacement went in the wrong direction, and is dropped.
  */
 
-import { apply, COUNTER, HORIZON, literal, reference, SCALAR, variable } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { ProofCase } from '../../../model/definitions/proof.js';
-import { casesOf, discharge, goalsOf } from '../checker/check.js';
-import { ProofFacts } from '../checker/facts.js';
-import { isZero } from '../checker/field.js';
-import { CONSTANT } from '../checker/space.js';
-import type { ProofStatement } from '../checker/statement.js';
-import { HINTS } from '../hints.js';
-import { namedObligation } from '../namedObligation.js';
-import { printerOf } from '../notation.js';
-import { unlessCheckerRejects } from '../rejections.js';
-import { divide } from '../squares.js';
-import { methodNodes, type Template } from './templates.js';
+import { apply, COUNTER, HORIZON, literal, reference, SCALAR, variable } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { ProofCase } from '../../../model/definitions/proof.ts';
+import { casesOf, discharge, goalsOf } from '../checker/check.ts';
+import { ProofFacts } from '../checker/facts.ts';
+import { isZero } from '../checker/field.ts';
+import { CONSTANT } from '../checker/space.ts';
+import type { ProofStatement } from '../checker/statement.ts';
+import { HINTS } from '../hints.ts';
+import { namedObligation } from '../namedObligation.ts';
+import { printerOf } from '../notation.ts';
+import { unlessCheckerRejects } from '../rejections.ts';
+import { divide } from '../squares.ts';
+import { methodNodes, type Template } from './templates.ts';
 
 export type StandardBound = Pick<ProofCase, 'bound' | 'comparison'>;
 

@@ -9,15 +9,15 @@
  * guess. If they are too small, the search proves each regime by itself.
  */
 
-import { apply, COUNTER, HORIZON, literal, reference, variable } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import * as IR from '../../../language/ir/traverse.js';
-import type { ProofCase } from '../../../model/definitions/proof.js';
-import { type Fraction, fraction } from '../checker/field.js';
-import { parseIn } from '../checker/obligation.js';
-import { canonicalKey, type ProofStatement } from '../checker/statement.js';
-import type { NamedObligation } from '../namedObligation.js';
-import { printerOf } from '../notation.js';
+import { apply, COUNTER, HORIZON, literal, reference, variable } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import type { ProofCase } from '../../../model/definitions/proof.ts';
+import { type Fraction, fraction } from '../checker/field.ts';
+import { parseIn } from '../checker/obligation.ts';
+import { canonicalKey, type ProofStatement } from '../checker/statement.ts';
+import type { NamedObligation } from '../namedObligation.ts';
+import { printerOf } from '../notation.ts';
 
 export interface TunedStep {
   /** The standard bound for any step size up to a. Its symbol is printed as the minimum. */

@@ -6,13 +6,13 @@
  * coefficients, the constant is set to 1. The powers are recorded, so that the finished proof can restore it.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import * as P from '../../../numerics/exact/polynomial.js';
-import { ONE, plus, type Rational, ratio, ZERO } from '../../../numerics/exact/rational.js';
-import { backSubstitute, type ExactRow, triangularize } from '../../../numerics/sdp/blocks/elimination.js';
-import { coordinatesOf } from '../checker/field.js';
-import type { Basis } from '../checker/space.js';
-import { type Factor, isShared, type PolynomialForm, type TemplateForms } from './forms.js';
+import { maxOf } from '../../../common/arrays.ts';
+import * as P from '../../../numerics/exact/polynomial.ts';
+import { ONE, plus, type Rational, ratio, ZERO } from '../../../numerics/exact/rational.ts';
+import { backSubstitute, type ExactRow, triangularize } from '../../../numerics/sdp/blocks/elimination.ts';
+import { coordinatesOf } from '../checker/field.ts';
+import type { Basis } from '../checker/space.ts';
+import { type Factor, isShared, type PolynomialForm, type TemplateForms } from './forms.ts';
 
 /** Sets to 1 each constant that may be any positive number, and in which all forms are homogeneous. */
 export function removeUnits(forms: TemplateForms): void {

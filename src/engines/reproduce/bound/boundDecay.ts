@@ -12,13 +12,13 @@
  * large.
  */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { typicalValue } from '../../../language/ir/boundCode.js';
-import { evaluate, freeSymbols, soleSymbol } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { contains, isApply } from '../../../language/ir/traverse.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { type Decay, decayOf } from './codeDecay.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { typicalValue } from '../../../language/ir/boundCode.ts';
+import { evaluate, freeSymbols, soleSymbol } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { contains, isApply } from '../../../language/ir/traverse.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { type Decay, decayOf } from './codeDecay.ts';
 
 type Values = Readonly<Record<string, number>>;
 

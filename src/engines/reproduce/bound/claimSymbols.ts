@@ -2,20 +2,20 @@
  * Says what each name in a displayed claim stands for. It follows the author's text, since the IR has lost some names.
  */
 
-import { ownValue } from '../../../common/records.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { standardSymbol } from '../../../language/ir/symbolTable.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { LIBRARY_MEASURES } from '../../../model/reader/subjects/libraryQuantities.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { ownValue } from '../../../common/records.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { standardSymbol } from '../../../language/ir/symbolTable.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { LIBRARY_MEASURES } from '../../../model/reader/subjects/libraryQuantities.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 import {
   claimStatement,
   inEngineSymbols,
   parameterText,
   writtenText,
-} from '../../../model/simulation/text/describe.js';
+} from '../../../model/simulation/text/describe.ts';
 
 /** The reader gives these counts their standard meaning, even if a theorem limits them like parameters. */
 const COUNTS = ['k', 'T', 'n', 'd'];

@@ -5,7 +5,7 @@
  * logarithms of the first two quotients differ by a factor of about 1.5.
  */
 
-import { pow } from '../../../numerics/pow.js';
+import { pow } from '../../../numerics/pow.ts';
 
 type Bound = (k: number) => number;
 

@@ -1,12 +1,12 @@
 /** Tests the assumptions that a user declares for a function, at iterates of the runs on it. */
 
-import { formatNumber } from '../../../common/layout.js';
-import { testAssumption } from '../../../model/simulation/cases/validateScenario.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { impliedProperties, requirementsOf } from '../../../model/simulation/setup/registry.js';
-import { stream } from '../../../numerics/random.js';
-import type { RunPlan } from '../plan/planRun.js';
-import type { SampledRuns } from './sampleRuns.js';
+import { formatNumber } from '../../../common/layout.ts';
+import { testAssumption } from '../../../model/simulation/cases/validateScenario.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { impliedProperties, requirementsOf } from '../../../model/simulation/setup/registry.ts';
+import { stream } from '../../../numerics/random.ts';
+import type { RunPlan } from '../plan/planRun.ts';
+import type { SampledRuns } from './sampleRuns.ts';
 
 /** The facts that the user does not declare. */
 const BY_CONSTRUCTION = [

@@ -1,12 +1,12 @@
 /** One curve of a figure: a theorem or a method, with values for its parameters. */
 
-import { InstanceError } from '../../../common/errors.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import type { GivenValues } from '../../../model/simulation/cases/givenValues.js';
-import type { LoadedTheorem } from '../../../model/simulation/setup/registry.js';
-import { inEngineSymbols } from '../../../model/simulation/text/describe.js';
-import type { SelectedMethod } from './standaloneMethod.js';
+import { InstanceError } from '../../../common/errors.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import type { GivenValues } from '../../../model/simulation/cases/givenValues.ts';
+import type { LoadedTheorem } from '../../../model/simulation/setup/registry.ts';
+import { inEngineSymbols } from '../../../model/simulation/text/describe.ts';
+import type { SelectedMethod } from './standaloneMethod.ts';
 
 /** One curve, with one value for each given parameter. */
 export type Curve = {

@@ -1,16 +1,16 @@
 /** Describes the problem and the parameters of runs, for the setting of a result. */
 
-import { maxOf } from '../../../common/arrays.js';
-import { formatNumber } from '../../../common/layout.js';
-import { symbolText } from '../../../model/simulation/text/describe.js';
-import { shortValue } from '../experiment/judgment.js';
-import { methodSymbols } from '../plan/planRun.js';
-import { describePart, type RunnableProblem } from '../problem/parts.js';
-import type { MeasuredCurve } from '../result/resultTable.js';
-import { describeArbitraryValues } from '../result/setting.js';
-import type { Curve } from './curve.js';
-import { type Outcome, OWN_SAMPLING, OWN_TRAINING_SET } from './runCurves.js';
-import { sizesOf } from './trainingRuns.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { formatNumber } from '../../../common/layout.ts';
+import { symbolText } from '../../../model/simulation/text/describe.ts';
+import { shortValue } from '../experiment/judgment.ts';
+import { methodSymbols } from '../plan/planRun.ts';
+import { describePart, type RunnableProblem } from '../problem/parts.ts';
+import type { MeasuredCurve } from '../result/resultTable.ts';
+import { describeArbitraryValues } from '../result/setting.ts';
+import type { Curve } from './curve.ts';
+import { type Outcome, OWN_SAMPLING, OWN_TRAINING_SET } from './runCurves.ts';
+import { sizesOf } from './trainingRuns.ts';
 
 const ORIGINS = { scenario: 'certified', data: 'certified', function: 'declared', 'pilot run': 'estimated' };
 const CONSTANTS = ['L', 'Lmax', 'mu', 'sigma2'];

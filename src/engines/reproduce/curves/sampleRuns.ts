@@ -1,23 +1,23 @@
 /** Records one curve of `run`: it chooses the iterations, and follows the cost and the iterates of each run. */
 
-import { freeSymbols, symbolic } from '../../../language/ir/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { isMeasured, type Measure } from '../../../model/definitions/measure.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { CURVE_RESOLUTION } from '../../../model/simulation/tolerances.js';
-import { type Streams, seededStreams } from '../../../numerics/random.js';
-import { floatField, floatsOf } from '../../../numerics/spaces/float64.js';
-import { CostMeter, type CostUnit, type OracleCosts } from '../experiment/cost.js';
-import { logSpaced, NO_BOUND } from '../experiment/experiment.js';
-import { type Sample, type Samples, type Statistic, statisticOf } from '../experiment/statistics.js';
-import type { RunPlan } from '../plan/planRun.js';
-import type { SharedMeasure } from '../plan/sharedMeasure.js';
-import { aboveResolution } from '../rate/excess.js';
-import { measureCostGrowth } from '../record/budget.js';
-import { byIteration, type Row, recordCurve, repeatRuns, worstRow } from '../record/recordCurve.js';
-import { withSparseGradients } from '../record/sparseMeasure.js';
-import type { SweepOptions } from '../record/sweep.js';
+import { freeSymbols, symbolic } from '../../../language/ir/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { isMeasured, type Measure } from '../../../model/definitions/measure.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { CURVE_RESOLUTION } from '../../../model/simulation/tolerances.ts';
+import { type Streams, seededStreams } from '../../../numerics/random.ts';
+import { floatField, floatsOf } from '../../../numerics/spaces/float64.ts';
+import { CostMeter, type CostUnit, type OracleCosts } from '../experiment/cost.ts';
+import { logSpaced, NO_BOUND } from '../experiment/experiment.ts';
+import { type Sample, type Samples, type Statistic, statisticOf } from '../experiment/statistics.ts';
+import type { RunPlan } from '../plan/planRun.ts';
+import type { SharedMeasure } from '../plan/sharedMeasure.ts';
+import { aboveResolution } from '../rate/excess.ts';
+import { measureCostGrowth } from '../record/budget.ts';
+import { byIteration, type Row, recordCurve, repeatRuns, worstRow } from '../record/recordCurve.ts';
+import { withSparseGradients } from '../record/sparseMeasure.ts';
+import type { SweepOptions } from '../record/sweep.ts';
 
 /** A plan, with the quantity that its runs measure and the costs of their gradients. */
 export interface PlannedRun {
@@ -127,8 +127,10 @@ export class RunMonitor {
   /** The current iteration, and the number of its gradients so far. */
   private k = 0;
   private gradients = 0;
+  private readonly planned: PlannedRun;
 
-  constructor(private readonly planned: PlannedRun) {
+  constructor(planned: PlannedRun) {
+    this.planned = planned;
     this.meter = new CostMeter(planned.oracleCosts, planned.plan.isGossip);
     this.meter.onGradient = () => {
       if (++this.gradients % REPORT_EVERY === 0) this.progress?.(this.k);

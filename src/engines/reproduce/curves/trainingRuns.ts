@@ -1,19 +1,19 @@
 /** Prepares a curve whose runs each draw a training set from the examples of a problem. */
 
-import { InstanceError } from '../../../common/errors.js';
-import { constantValue } from '../../../language/ir/intervals.js';
-import type { ParameterRule, Theorem } from '../../../model/definitions/theorem.js';
-import type { Problem } from '../../../model/problems/problem.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { hypothesisOf } from '../../../model/simulation/setup/hypotheses.js';
-import { floatScopeOf } from '../../../model/simulation/setup/symbolValues.js';
-import { trainingSizes } from '../../../model/simulation/setup/training.js';
-import { seededStreams } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { CostMeter, type OracleCosts } from '../experiment/cost.js';
-import { type RunPlan, withoutClaim } from '../plan/planRun.js';
-import { buildPart, oracleCostsOf, type ProblemParts, withScenario } from '../problem/parts.js';
-import type { Curve } from './curve.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { constantValue } from '../../../language/ir/intervals.ts';
+import type { ParameterRule, Theorem } from '../../../model/definitions/theorem.ts';
+import type { Problem } from '../../../model/problems/problem.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { hypothesisOf } from '../../../model/simulation/setup/hypotheses.ts';
+import { floatScopeOf } from '../../../model/simulation/setup/symbolValues.ts';
+import { trainingSizes } from '../../../model/simulation/setup/training.ts';
+import { seededStreams } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { CostMeter, type OracleCosts } from '../experiment/cost.ts';
+import { type RunPlan, withoutClaim } from '../plan/planRun.ts';
+import { buildPart, oracleCostsOf, type ProblemParts, withScenario } from '../problem/parts.ts';
+import type { Curve } from './curve.ts';
 
 /** By default, a training set has half of the examples, and at most this many. */
 const USUAL_EXAMPLES = 1000;

@@ -11,19 +11,19 @@
  * one that gets there first is selected.
  */
 
-import { minOf } from '../../../common/arrays.js';
-import { type Control, reporter } from '../../../common/control.js';
-import { DefinitionError } from '../../../common/errors.js';
-import { expectSize } from '../../../common/limits.js';
-import type { Tuning } from '../../../model/reader/fields/experimentSpec.js';
-import { inEngineSymbols } from '../../../model/simulation/text/describe.js';
-import { logGrid } from '../../../numerics/logGrid.js';
-import { hash } from '../../../numerics/random.js';
-import { shortValue } from '../experiment/judgment.js';
-import type { MeasuredCurve } from '../result/resultTable.js';
-import type { Curve } from './curve.js';
-import { type Job, type JobOptions, runCurves } from './runCurves.js';
-import { parametersAmong } from './standaloneMethod.js';
+import { minOf } from '../../../common/arrays.ts';
+import { type Control, reporter } from '../../../common/control.ts';
+import { DefinitionError } from '../../../common/errors.ts';
+import { expectSize } from '../../../common/limits.ts';
+import type { Tuning } from '../../../model/reader/fields/experimentSpec.ts';
+import { inEngineSymbols } from '../../../model/simulation/text/describe.ts';
+import { logGrid } from '../../../numerics/logGrid.ts';
+import { hash } from '../../../numerics/random.ts';
+import { shortValue } from '../experiment/judgment.ts';
+import type { MeasuredCurve } from '../result/resultTable.ts';
+import type { Curve } from './curve.ts';
+import { type Job, type JobOptions, runCurves } from './runCurves.ts';
+import { parametersAmong } from './standaloneMethod.ts';
 
 /** The values of each parameter, in increasing order. */
 export type Grid = Readonly<Record<string, readonly number[]>>;

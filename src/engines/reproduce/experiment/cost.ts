@@ -1,12 +1,12 @@
 /** Counts the cost of a run at the oracle: gradients of single examples, and rounds of communication. */
 
-import type { Measure } from '../../../model/definitions/measure.js';
-import type { Method } from '../../../model/definitions/method.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import type { Started } from '../../../model/simulation/compile/method.js';
-import type { Stream } from '../../../numerics/random.js';
-import { floatField, floatsOf } from '../../../numerics/spaces/float64.js';
-import type { Vector } from '../../../numerics/spaces/space.js';
+import type { Measure } from '../../../model/definitions/measure.ts';
+import type { Method } from '../../../model/definitions/method.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import type { Started } from '../../../model/simulation/compile/method.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { floatField, floatsOf } from '../../../numerics/spaces/float64.ts';
+import type { Vector } from '../../../numerics/spaces/space.ts';
 
 /** The units in which the length of a run can be given and plotted. */
 export const COSTS = ['iterations', 'gradients', 'passes', 'rounds'] as const;
@@ -46,12 +46,21 @@ export class CostMeter {
   private point?: Float64Array;
   /** The last points at which f, or the component of a worker, was differentiated at a cost. */
   private readonly lastPoints = new Map<number | 'f', Float64Array[]>();
+  private readonly oracleCosts: OracleCosts;
+  private readonly isGossip: boolean;
 
   /** @param isGossip - Set if the method is known to use a network. */
-  constructor(
-    private readonly oracleCosts: OracleCosts,
-    private readonly isGossip: boolean,
-  ) {}
+  constructor(oracleCosts: OracleCosts, isGossip: boolean) {
+    this.oracleCosts = oracleCosts;
+    this.isGossip = isGossip;
+    this.clock = {
+      title: 'cost',
+      symbol: '@cost',
+      dimension: '1',
+      latex: '',
+      start: () => ({ each: (_, k) => this.endIteration(k), read: () => floatField.of(0) }),
+    };
+  }
 
   /** Returns the same method, with oracles that count. */
   watch(method: Method): Method {
@@ -68,13 +77,7 @@ export class CostMeter {
   }
 
   /** A measure that tells the meter where the iterations end. */
-  readonly clock: Measure = {
-    title: 'cost',
-    symbol: '@cost',
-    dimension: '1',
-    latex: '',
-    start: () => ({ each: (_, k) => this.endIteration(k), read: () => floatField.of(0) }),
-  };
+  readonly clock: Measure;
 
   /** Returns the cost so far, after k iterations. */
   read(k: number): Cost {

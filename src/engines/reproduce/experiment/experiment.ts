@@ -10,22 +10,22 @@
  *     given       the caller of `reproduce`, for example with a data set   givenExperiment.ts
  */
 
-import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
-import { literal } from '../../../language/ir/build.js';
-import { dimension, sameDimension } from '../../../language/ir/dimension.js';
-import { keysOfMeasure } from '../../../language/ir/formula.js';
-import { standardSymbol } from '../../../language/ir/symbolTable.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { CellClaim } from '../../../model/definitions/surveyPosition.js';
-import type { Ablation, DeclaredCase, Theorem } from '../../../model/definitions/theorem.js';
-import type { ExperimentSpec } from '../../../model/reader/fields/experimentSpec.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../../numerics/pow.js';
-import { hasLinearRate } from '../bound/boundDecay.js';
-import type { CostMeter } from './cost.js';
-import type { Point } from './statistics.js';
+import { BoundlabError, UnsupportedError } from '../../../common/errors.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { dimension, sameDimension } from '../../../language/ir/dimension.ts';
+import { keysOfMeasure } from '../../../language/ir/formula.ts';
+import { standardSymbol } from '../../../language/ir/symbolTable.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { CellClaim } from '../../../model/definitions/surveyPosition.ts';
+import type { Ablation, DeclaredCase, Theorem } from '../../../model/definitions/theorem.ts';
+import type { ExperimentSpec } from '../../../model/reader/fields/experimentSpec.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { hasLinearRate } from '../bound/boundDecay.ts';
+import type { CostMeter } from './cost.ts';
+import type { Point } from './statistics.ts';
 
 export type Experiment = DeclaredExperiment | PlannedExperiment | GivenExperiment;
 

@@ -1,6 +1,6 @@
 /** Defines the status of a rate, and the texts that accompany it. */
 
-import { formatNumber } from '../../../common/layout.js';
+import { formatNumber } from '../../../common/layout.ts';
 
 export interface Judgment {
   /**

@@ -3,13 +3,13 @@
  * against its bound, and the exponent of a power law with its interval.
  */
 
-import { evaluate } from '../../../language/ir/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { fitLine } from '../../../numerics/fitLine.js';
-import { mean } from '../../../numerics/means.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { clopperPearsonUpper } from '../../testing/statistics/limits.js';
-import type { Cost } from './cost.js';
+import { evaluate } from '../../../language/ir/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { fitLine } from '../../../numerics/fitLine.ts';
+import { mean } from '../../../numerics/means.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { clopperPearsonUpper } from '../../testing/statistics/limits.ts';
+import type { Cost } from './cost.ts';
 
 /** One run at one point of a sweep. */
 export interface Sample {

@@ -1,22 +1,22 @@
 /** Evaluates and tunes the bound of a theorem with a single claim, without running the method. */
 
-import { compile, freeSymbols, unfold } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { conjuncts, references } from '../../../language/ir/traverse.js';
-import { evaluateGiven, solveDefinitions } from '../../../model/simulation/cases/givenValues.js';
-import { fewestIterations, minimizeBound } from '../../../model/simulation/cases/tuneBound.js';
-import { ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { constantsOf } from '../../../model/simulation/setup/symbolValues.js';
-import type { ComposedInstance, TestCase } from '../../../model/simulation/setup/testCase.js';
-import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { float64 } from '../../../numerics/arithmetic.js';
-import { seededStreams } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { hasLinearRate } from '../bound/boundDecay.js';
-import { decayOf } from '../bound/codeDecay.js';
-import { NoExperiment } from '../experiment/experiment.js';
+import { compile, freeSymbols, unfold } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { conjuncts, references } from '../../../language/ir/traverse.ts';
+import { evaluateGiven, solveDefinitions } from '../../../model/simulation/cases/givenValues.ts';
+import { fewestIterations, minimizeBound } from '../../../model/simulation/cases/tuneBound.ts';
+import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { constantsOf } from '../../../model/simulation/setup/symbolValues.ts';
+import type { ComposedInstance, TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { float64 } from '../../../numerics/arithmetic.ts';
+import { seededStreams } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { hasLinearRate } from '../bound/boundDecay.ts';
+import { decayOf } from '../bound/codeDecay.ts';
+import { NoExperiment } from '../experiment/experiment.ts';
 
 type Values = Record<string, number>;
 type Bound = (k: number) => number;

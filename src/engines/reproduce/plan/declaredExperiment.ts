@@ -1,19 +1,19 @@
 /** Validates an experiment that is written down, as an `ExperimentSpec`, and builds its test cases. */
 
-import { DefinitionError, formatValue } from '../../../common/errors.js';
-import { expectSize } from '../../../common/limits.js';
-import { suggestKnown } from '../../../common/suggestions.js';
-import { type Check, checkFields, code, flag, integer, text } from '../../../common/validateFields.js';
-import { type CaseInput, on, type Values } from '../../../model/definitions/caseSpec.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Ablation, DeclaredCase, Theorem } from '../../../model/definitions/theorem.js';
-import { AXES } from '../../../model/problems/assumption.js';
-import type { ExperimentSpec } from '../../../model/reader/fields/experimentSpec.js';
-import { exactTestCase, ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import { BYTES_PER_ROW, expectMemory } from '../../../model/simulation/memory.js';
-import { resolveDeclaredCase } from '../../../model/simulation/setup/declaredCase.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { DefinitionError, formatValue } from '../../../common/errors.ts';
+import { expectSize } from '../../../common/limits.ts';
+import { suggestKnown } from '../../../common/suggestions.ts';
+import { type Check, checkFields, code, flag, integer, text } from '../../../common/validateFields.ts';
+import { type CaseInput, on, type Values } from '../../../model/definitions/caseSpec.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Ablation, DeclaredCase, Theorem } from '../../../model/definitions/theorem.ts';
+import { AXES } from '../../../model/problems/assumption.ts';
+import type { ExperimentSpec } from '../../../model/reader/fields/experimentSpec.ts';
+import { exactTestCase, ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import { BYTES_PER_ROW, expectMemory } from '../../../model/simulation/memory.ts';
+import { resolveDeclaredCase } from '../../../model/simulation/setup/declaredCase.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 import {
   type DeclaredExperiment,
   type Experiment,
@@ -26,7 +26,7 @@ import {
   reduceToClaim,
   showsLinearRate,
   sweepsIterations,
-} from '../experiment/experiment.js';
+} from '../experiment/experiment.ts';
 
 function sweepAbove(limit: number, ends: string): Check {
   return (value) => {

@@ -3,23 +3,23 @@
  * the bound select the swept variable, and the parameters minimize the bound.
  */
 
-import { freeSymbols, initialKey } from '../../../language/ir/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { hypothesisOf, isOfFamily } from '../../../model/simulation/setup/hypotheses.js';
-import type { ComposedInstance, TestCase } from '../../../model/simulation/setup/testCase.js';
-import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../../numerics/pow.js';
+import { freeSymbols, initialKey } from '../../../language/ir/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { hypothesisOf, isOfFamily } from '../../../model/simulation/setup/hypotheses.ts';
+import type { ComposedInstance, TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../../numerics/pow.ts';
 import {
   isUpperBound,
   logSpaced,
   NoExperiment,
   type PlannedExperiment,
   reduceToClaim,
-} from '../experiment/experiment.js';
-import { expectTuned, type Goal, HORIZON, iterationsTo, type TunedTestCase, tune } from './bestParameters.js';
-import { gradientModel, gradientsPerIteration, hasGrowingEpochs } from './probes.js';
-import { chooseProblems, type Problems, withConstantsOf } from './problems.js';
+} from '../experiment/experiment.ts';
+import { expectTuned, type Goal, HORIZON, iterationsTo, type TunedTestCase, tune } from './bestParameters.ts';
+import { gradientModel, gradientsPerIteration, hasGrowingEpochs } from './probes.ts';
+import { chooseProblems, type Problems, withConstantsOf } from './problems.ts';
 
 type Plan = Pick<PlannedExperiment, 'spec' | 'swept' | 'values' | 'casesAt' | 'next' | 'countsGradients'>;
 

@@ -1,28 +1,28 @@
 /** Plans the run of a method on a given problem: its parameters, and the claim of its theorem that applies. */
 
-import { InstanceError } from '../../../common/errors.js';
-import { formatValues } from '../../../common/layout.js';
-import { freeSymbols } from '../../../language/ir/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { parameterFormula } from '../../../model/definitions/method.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { excessRisk } from '../../../model/library/measures/generalization.js';
-import { AXES } from '../../../model/problems/assumption.js';
-import { definedParameters } from '../../../model/simulation/cases/bindParameters.js';
-import { formulasOf, rulesBehind } from '../../../model/simulation/cases/givenValues.js';
-import { minimizeBound } from '../../../model/simulation/cases/tuneBound.js';
-import { ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.js';
-import { hypothesesOf, hypothesisOf } from '../../../model/simulation/setup/hypotheses.js';
-import { isForeign, requirementsOf } from '../../../model/simulation/setup/registry.js';
-import type { ComposedInstance, TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { parameterText, symbolText } from '../../../model/simulation/text/describe.js';
-import { pow } from '../../../numerics/pow.js';
-import { NoExperiment, reduceToClaim } from '../experiment/experiment.js';
-import { allConstants, fixedParameters, type Goal, givenNumbers, tune } from './bestParameters.js';
-import { rateClaims } from './plan.js';
-import { distanceExponent, isAbout, leftSideTitle, type SharedMeasure, upperBounds } from './sharedMeasure.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { formatValues } from '../../../common/layout.ts';
+import { freeSymbols } from '../../../language/ir/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { parameterFormula } from '../../../model/definitions/method.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { excessRisk } from '../../../model/library/measures/generalization.ts';
+import { AXES } from '../../../model/problems/assumption.ts';
+import { definedParameters } from '../../../model/simulation/cases/bindParameters.ts';
+import { formulasOf, rulesBehind } from '../../../model/simulation/cases/givenValues.ts';
+import { minimizeBound } from '../../../model/simulation/cases/tuneBound.ts';
+import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.ts';
+import { hypothesesOf, hypothesisOf } from '../../../model/simulation/setup/hypotheses.ts';
+import { isForeign, requirementsOf } from '../../../model/simulation/setup/registry.ts';
+import type { ComposedInstance, TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { parameterText, symbolText } from '../../../model/simulation/text/describe.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { NoExperiment, reduceToClaim } from '../experiment/experiment.ts';
+import { allConstants, fixedParameters, type Goal, givenNumbers, tune } from './bestParameters.ts';
+import { rateClaims } from './plan.ts';
+import { distanceExponent, isAbout, leftSideTitle, type SharedMeasure, upperBounds } from './sharedMeasure.ts';
 
 export interface RunPlan {
   readonly underTest: TheoremUnderTest;

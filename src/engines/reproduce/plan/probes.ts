@@ -1,16 +1,16 @@
 /** Observes a few iterations of a method, to learn its cost and whether it is plain gradient descent. */
 
-import type { Method } from '../../../model/definitions/method.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import { ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import type { Started } from '../../../model/simulation/compile/method.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { withHypothesesAsRanges } from '../../../model/simulation/setup/hypotheses.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Vector } from '../../../numerics/spaces/space.js';
+import type { Method } from '../../../model/definitions/method.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import type { Started } from '../../../model/simulation/compile/method.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { withHypothesesAsRanges } from '../../../model/simulation/setup/hypotheses.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Vector } from '../../../numerics/spaces/space.ts';
 
 const STEPS = 12;
 /** The oracles that write a gradient into one of their arguments, with the position of that argument. */

@@ -21,19 +21,19 @@
  * coordinates are still converging, and the curve follows a power law over several decades.
  */
 
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { AXES, type Axis } from '../../../model/problems/assumption.js';
-import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.js';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { AXES, type Axis } from '../../../model/problems/assumption.ts';
+import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.ts';
 import {
   GRADIENT_LENGTHS,
   impliedProperties,
   type Library,
   requirementsOf,
-} from '../../../model/simulation/setup/registry.js';
-import type { ComposedInstance } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../../numerics/pow.js';
-import { NoExperiment } from '../experiment/experiment.js';
+} from '../../../model/simulation/setup/registry.ts';
+import type { ComposedInstance } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { NoExperiment } from '../experiment/experiment.ts';
 
 /** The sizes of a problem that an experiment can vary. */
 export interface Sizes {

@@ -1,19 +1,19 @@
 /** Chooses the one quantity that all curves of a figure show, and finds each theorem's claims about it. */
 
-import { DefinitionError, formatValue } from '../../../common/errors.js';
-import { inWords } from '../../../common/layout.js';
-import type { Known, MeasureText } from '../../../language/check/knownNames.js';
-import { soleSymbol } from '../../../language/ir/formula.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Measure } from '../../../model/definitions/measure.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { LIBRARY_MEASURES, recognizeMeasure } from '../../../model/reader/subjects/libraryQuantities.js';
-import { measure } from '../../../model/simulation/define/defineMeasure.js';
-import { floatField, floatsOf } from '../../../numerics/spaces/float64.js';
-import type { Curve } from '../curves/curve.js';
-import { isUpperBound } from '../experiment/experiment.js';
-import { rateClaims } from './plan.js';
+import { DefinitionError, formatValue } from '../../../common/errors.ts';
+import { inWords } from '../../../common/layout.ts';
+import type { Known, MeasureText } from '../../../language/check/knownNames.ts';
+import { soleSymbol } from '../../../language/ir/formula.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Measure } from '../../../model/definitions/measure.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { LIBRARY_MEASURES, recognizeMeasure } from '../../../model/reader/subjects/libraryQuantities.ts';
+import { measure } from '../../../model/simulation/define/defineMeasure.ts';
+import { floatField, floatsOf } from '../../../numerics/spaces/float64.ts';
+import type { Curve } from '../curves/curve.ts';
+import { isUpperBound } from '../experiment/experiment.ts';
+import { rateClaims } from './plan.ts';
 
 /** A measure that any method has, or the left side of a claim if all curves belong to its theorem. */
 export type SharedMeasure = { readonly name: string; readonly title: string } & (

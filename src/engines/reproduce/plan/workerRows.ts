@@ -3,13 +3,13 @@
  * worker i.
  */
 
-import { InstanceError } from '../../../common/errors.js';
-import { soleSymbol } from '../../../language/ir/formula.js';
-import { type Method, parameterFormula } from '../../../model/definitions/method.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import type { Stream, Streams } from '../../../numerics/random.js';
-import { type RunPlan, withoutClaim } from './planRun.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { soleSymbol } from '../../../language/ir/formula.ts';
+import { type Method, parameterFormula } from '../../../model/definitions/method.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import type { Stream, Streams } from '../../../numerics/random.ts';
+import { type RunPlan, withoutClaim } from './planRun.ts';
 
 const UNEQUAL_DATA = 'the theorem assumes that all workers sample the same data (unbiased), but each has its own rows';
 

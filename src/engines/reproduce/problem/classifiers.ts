@@ -1,9 +1,9 @@
 /** Multinomial logistic regression and a network with one hidden layer, with the cross-entropy loss on labeled data. */
 
-import { subview } from '../../../numerics/arena.js';
-import { crossEntropy } from '../../../numerics/crossEntropy.js';
-import { type Kernels, plainKernels } from '../../../numerics/kernels.js';
-import type { Stream } from '../../../numerics/random.js';
+import { subview } from '../../../numerics/arena.ts';
+import { crossEntropy } from '../../../numerics/crossEntropy.ts';
+import { type Kernels, plainKernels } from '../../../numerics/kernels.ts';
+import type { Stream } from '../../../numerics/random.ts';
 
 export interface LabeledData {
   readonly title: string;
@@ -50,13 +50,12 @@ class Layer {
   private readonly gradient: Float64Array;
   private readonly gradientRows: Float64Array[];
   private isEmpty = true;
+  private readonly kernels: Kernels;
+  private readonly offset: number;
 
-  constructor(
-    private readonly kernels: Kernels,
-    private readonly offset: number,
-    inputs: number,
-    outputs: number,
-  ) {
+  constructor(kernels: Kernels, offset: number, inputs: number, outputs: number) {
+    this.kernels = kernels;
+    this.offset = offset;
     this.input = kernels.floats(inputs);
     this.gradient = kernels.floats(outputs * inputs);
     this.gradientRows = Array.from({ length: outputs }, (_, j) => subview(this.gradient, j * inputs, inputs));

@@ -1,16 +1,16 @@
 /** Turns a classifier on real data into a problem, with certified constants or with constants from a pilot run. */
 
-import { maxOf } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Noise, Objective, Problem } from '../../../model/problems/problem.js';
-import { at, fixedScenario, type ScenarioInstance } from '../../../model/problems/scenario.js';
-import { sharedArena } from '../../../numerics/arena.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { stream } from '../../../numerics/random.js';
-import { largestEigenvalue } from '../../../numerics/spectrum.js';
-import { type Classifier, type LabeledData, logisticRegression, RIDGE, tanhNetwork, withRidge } from './classifiers.js';
-import { drawBatch } from './miniBatches.js';
-import { estimateOptimum } from './optimum.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Noise, Objective, Problem } from '../../../model/problems/problem.ts';
+import { at, fixedScenario, type ScenarioInstance } from '../../../model/problems/scenario.ts';
+import { sharedArena } from '../../../numerics/arena.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { stream } from '../../../numerics/random.ts';
+import { largestEigenvalue } from '../../../numerics/spectrum.ts';
+import { type Classifier, type LabeledData, logisticRegression, RIDGE, tanhNetwork, withRidge } from './classifiers.ts';
+import { drawBatch } from './miniBatches.ts';
+import { estimateOptimum } from './optimum.ts';
 
 export type ModelName = 'logistic' | 'mlp';
 

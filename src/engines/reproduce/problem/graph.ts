@@ -1,11 +1,11 @@
 /** Builds the mixing matrix of a graph that is given by its name or as a matrix. */
 
-import { InstanceError } from '../../../common/errors.js';
-import { expectSize } from '../../../common/limits.js';
-import { requirement } from '../../../model/problems/assumption.js';
-import { type Declared, withFacts } from '../../../model/problems/declaredFacts.js';
-import { metropolis, mixingMatrix } from '../../../model/problems/functions/mixingMatrix.js';
-import type { Network } from '../../../model/problems/problem.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { expectSize } from '../../../common/limits.ts';
+import { requirement } from '../../../model/problems/assumption.ts';
+import { type Declared, withFacts } from '../../../model/problems/declaredFacts.ts';
+import { metropolis, mixingMatrix } from '../../../model/problems/functions/mixingMatrix.ts';
+import type { Network } from '../../../model/problems/problem.ts';
 
 type Matrix = readonly ArrayLike<number>[];
 

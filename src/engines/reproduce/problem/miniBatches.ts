@@ -1,11 +1,11 @@
 /** The noise of mini-batches, whose examples are drawn uniformly, with or without replacement. */
 
-import { InstanceError } from '../../../common/errors.js';
-import { plural } from '../../../common/layout.js';
-import type { Noise, Problem } from '../../../model/problems/problem.js';
-import type { Kernels } from '../../../numerics/kernels.js';
-import type { Stream } from '../../../numerics/random.js';
-import { shuffledBatches } from './shuffledBatches.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { plural } from '../../../common/layout.ts';
+import type { Noise, Problem } from '../../../model/problems/problem.ts';
+import type { Kernels } from '../../../numerics/kernels.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { shuffledBatches } from './shuffledBatches.ts';
 
 export function drawBatch(examples: number, size: number, random: Stream): number[] {
   // Array.from takes several times as long.

@@ -4,10 +4,10 @@
  * @see Beck and Teboulle (2009); O'Donoghue and Candès (2015).
  */
 
-import type { Problem } from '../../../model/problems/problem.js';
-import { type Arena, sharedArena } from '../../../numerics/arena.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
+import type { Problem } from '../../../model/problems/problem.ts';
+import { type Arena, sharedArena } from '../../../numerics/arena.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
 
 /** How far a problem's `minimum` and `minimizer` may be from the true ones. */
 export interface Accuracy {

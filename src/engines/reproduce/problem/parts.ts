@@ -1,26 +1,26 @@
 /** Builds the parts of a problem (objective, noise, network and compressor) as instances of scenarios. */
 
-import { DefinitionError, InstanceError } from '../../../common/errors.js';
-import { formatNumber } from '../../../common/layout.js';
-import { extensionOf } from '../../../common/lazy.js';
-import { expectSize } from '../../../common/limits.js';
-import { checkFields, flag, integer, positive } from '../../../common/validateFields.js';
-import type { Axis } from '../../../model/problems/assumption.js';
-import type { Facts } from '../../../model/problems/facts.js';
-import { WHOLE_SPACE } from '../../../model/problems/functions/sets.js';
-import { sample } from '../../../model/problems/generators.js';
-import type { Network, Noise, Problem } from '../../../model/problems/problem.js';
-import { UNIFORM_SAMPLING } from '../../../model/problems/problemSetup.js';
-import { fixedScenario, type Scenario } from '../../../model/problems/scenario.js';
-import { allFacts, type Library, satisfiesAll, scenarioNamed } from '../../../model/simulation/setup/registry.js';
-import type { ComposedInstance, NamedInstance } from '../../../model/simulation/setup/testCase.js';
-import { hash } from '../../../numerics/random.js';
-import type { OracleCosts } from '../experiment/cost.js';
-import { shortValue } from '../experiment/judgment.js';
-import { buildNetwork, type Graph } from './graph.js';
-import { type Batches, miniBatches, OF_EVERY_BATCH } from './miniBatches.js';
-import type { Accuracy } from './optimum.js';
-import type { Rows } from './rows.js';
+import { DefinitionError, InstanceError } from '../../../common/errors.ts';
+import { formatNumber } from '../../../common/layout.ts';
+import { extensionOf } from '../../../common/lazy.ts';
+import { expectSize } from '../../../common/limits.ts';
+import { checkFields, flag, integer, positive } from '../../../common/validateFields.ts';
+import type { Axis } from '../../../model/problems/assumption.ts';
+import type { Facts } from '../../../model/problems/facts.ts';
+import { WHOLE_SPACE } from '../../../model/problems/functions/sets.ts';
+import { sample } from '../../../model/problems/generators.ts';
+import type { Network, Noise, Problem } from '../../../model/problems/problem.ts';
+import { UNIFORM_SAMPLING } from '../../../model/problems/problemSetup.ts';
+import { fixedScenario, type Scenario } from '../../../model/problems/scenario.ts';
+import { allFacts, type Library, satisfiesAll, scenarioNamed } from '../../../model/simulation/setup/registry.ts';
+import type { ComposedInstance, NamedInstance } from '../../../model/simulation/setup/testCase.ts';
+import { hash } from '../../../numerics/random.ts';
+import type { OracleCosts } from '../experiment/cost.ts';
+import { shortValue } from '../experiment/judgment.ts';
+import { buildNetwork, type Graph } from './graph.ts';
+import { type Batches, miniBatches, OF_EVERY_BATCH } from './miniBatches.ts';
+import type { Accuracy } from './optimum.ts';
+import type { Rows } from './rows.ts';
 
 /** The name of a scenario, and values for some of its fields. */
 export interface ScenarioChoice {

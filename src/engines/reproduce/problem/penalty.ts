@@ -1,13 +1,13 @@
 /** Builds the term h of a user's problem f + h: an l1 penalty, a constraint, or the user's own proximal map. */
 
-import { DefinitionError, formatValue, InstanceError } from '../../../common/errors.js';
-import { formatNumber } from '../../../common/layout.js';
-import type { Facts } from '../../../model/problems/facts.js';
-import { l1Norm } from '../../../model/problems/functions/l1Norm.js';
-import { boxCorner, boxSet, simplexCorner, simplexSet } from '../../../model/problems/functions/sets.js';
-import type { Problem, Proximal } from '../../../model/problems/problem.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
+import { DefinitionError, formatValue, InstanceError } from '../../../common/errors.ts';
+import { formatNumber } from '../../../common/layout.ts';
+import type { Facts } from '../../../model/problems/facts.ts';
+import { l1Norm } from '../../../model/problems/functions/l1Norm.ts';
+import { boxCorner, boxSet, simplexCorner, simplexSet } from '../../../model/problems/functions/sets.ts';
+import type { Problem, Proximal } from '../../../model/problems/problem.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
 
 /** The options that add a convex term h to the loss. At most one of `l1`, `constraint` and `prox` can be given. */
 export interface PenaltyOptions {

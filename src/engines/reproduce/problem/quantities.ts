@@ -7,12 +7,12 @@
  * 0.01*(1e4/100)^-1.
  */
 
-import { InstanceError } from '../../../common/errors.js';
-import { AXES, type Axis } from '../../../model/problems/assumption.js';
-import type { Network, Noise, Problem } from '../../../model/problems/problem.js';
-import { pow } from '../../../numerics/pow.js';
-import { unlessRejected } from '../experiment/experiment.js';
-import { buildPart, type ProblemParts } from './parts.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { AXES, type Axis } from '../../../model/problems/assumption.ts';
+import type { Network, Noise, Problem } from '../../../model/problems/problem.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { unlessRejected } from '../experiment/experiment.ts';
+import { buildPart, type ProblemParts } from './parts.ts';
 
 type Reader = (part: Problem & Noise & Network) => number | undefined;
 

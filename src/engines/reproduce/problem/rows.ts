@@ -1,8 +1,8 @@
 /** Divides the examples of a problem into the shards of the workers. */
 
-import { InstanceError } from '../../../common/errors.js';
-import { expectSize } from '../../../common/limits.js';
-import { shuffled, stream } from '../../../numerics/random.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { expectSize } from '../../../common/limits.ts';
+import { shuffled, stream } from '../../../numerics/random.ts';
 
 /** The options that say which worker has which examples. */
 export interface RowOptions {

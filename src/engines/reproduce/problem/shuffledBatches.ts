@@ -11,8 +11,8 @@
  * in the same state twice. So the next number of the stream names the sample, and only a new name gets a new batch.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { type Stream, type Streams, shuffled } from '../../../numerics/random.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { type Stream, type Streams, shuffled } from '../../../numerics/random.ts';
 
 /** A method may return to any of this many samples. */
 const REMEMBERED = 4096;
@@ -24,8 +24,11 @@ class Passes {
   private count = 0;
   private recent = new Map<number, number[]>();
   private older = new Map<number, number[]>();
+  private readonly shuffle: (pass: number) => readonly number[];
 
-  constructor(private readonly shuffle: (pass: number) => readonly number[]) {}
+  constructor(shuffle: (pass: number) => readonly number[]) {
+    this.shuffle = shuffle;
+  }
 
   batchOf(sample: number, size: number): number[] {
     const known = this.recent.get(sample) ?? this.older.get(sample);

@@ -1,18 +1,18 @@
 /**
  * Confirms an excess over the bound with the procedure of `check`, after shrinking the test case to an affordable size.
  */
-import { NO_NOISE_SCENARIO } from '../../../model/problems/scenario.js';
-import { ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import { effortOf, LEVELS } from '../../../model/simulation/effort.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { type ComposedInstance, scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { attempt } from '../../testing/proposals/attempt.js';
-import { confirmExcess } from '../../testing/scaling/confirmExcess.js';
-import { RatioMeter } from '../../testing/scaling/ratio.js';
-import { testClaim } from '../../testing/testClaim.js';
-import { gradientsPerIteration } from '../plan/probes.js';
+import { NO_NOISE_SCENARIO } from '../../../model/problems/scenario.ts';
+import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import { effortOf, LEVELS } from '../../../model/simulation/effort.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { type ComposedInstance, scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { attempt } from '../../testing/proposals/attempt.ts';
+import { confirmExcess } from '../../testing/scaling/confirmExcess.ts';
+import { RatioMeter } from '../../testing/scaling/ratio.ts';
+import { testClaim } from '../../testing/testClaim.ts';
+import { gradientsPerIteration } from '../plan/probes.ts';
 
 /** The number of iterations that the statistical test of one excess may use. */
 const SAMPLED_STEPS = 1e6;

@@ -3,22 +3,22 @@
  * the figure shows nothing about that part.
  */
 
-import { DefinitionError, FormulaError, UnsupportedError } from '../../../common/errors.js';
-import { formatNumber } from '../../../common/layout.js';
-import { suggestKnown } from '../../../common/suggestions.js';
-import { literal } from '../../../language/ir/build.js';
-import { freeSymbols, withValue } from '../../../language/ir/formula.js';
-import { applyChange } from '../../../model/definitions/applyChange.js';
-import { type Method, parameterFormula } from '../../../model/definitions/method.js';
-import type { Step, Views } from '../../../model/definitions/methodContext.js';
-import type { Ablation, Theorem } from '../../../model/definitions/theorem.js';
-import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
-import type { Tuning } from '../../../model/reader/fields/experimentSpec.js';
-import { methodParameters } from '../../../model/simulation/run/methodParameters.js';
-import { type Prepared, prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
+import { DefinitionError, FormulaError, UnsupportedError } from '../../../common/errors.ts';
+import { formatNumber } from '../../../common/layout.ts';
+import { suggestKnown } from '../../../common/suggestions.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { freeSymbols, withValue } from '../../../language/ir/formula.ts';
+import { applyChange } from '../../../model/definitions/applyChange.ts';
+import { type Method, parameterFormula } from '../../../model/definitions/method.ts';
+import type { Step, Views } from '../../../model/definitions/methodContext.ts';
+import type { Ablation, Theorem } from '../../../model/definitions/theorem.ts';
+import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
+import type { Tuning } from '../../../model/reader/fields/experimentSpec.ts';
+import { methodParameters } from '../../../model/simulation/run/methodParameters.ts';
+import { type Prepared, prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
 import {
   type Case,
   DEFAULT_RUNS,
@@ -28,14 +28,14 @@ import {
   showsLinearRate,
   sweepsIterations,
   underTestOf,
-} from '../experiment/experiment.js';
-import { STOPPED_AT } from '../experiment/judgment.js';
-import { finitePrefix, type Point } from '../experiment/statistics.js';
-import { gradientsPerIteration, isPlainDescent } from '../plan/probes.js';
-import { assumesGrowth } from '../plan/problems.js';
-import { withOwnRows } from '../plan/workerRows.js';
-import { runSweep, type Sweep } from '../record/sweep.js';
-import { type Fit, fitSlope, slopeDeficit, toleranceOf } from './slopes.js';
+} from '../experiment/experiment.ts';
+import { STOPPED_AT } from '../experiment/judgment.ts';
+import { finitePrefix, type Point } from '../experiment/statistics.ts';
+import { gradientsPerIteration, isPlainDescent } from '../plan/probes.ts';
+import { assumesGrowth } from '../plan/problems.ts';
+import { withOwnRows } from '../plan/workerRows.ts';
+import { runSweep, type Sweep } from '../record/sweep.ts';
+import { type Fit, fitSlope, slopeDeficit, toleranceOf } from './slopes.ts';
 
 interface Control {
   readonly name: string;

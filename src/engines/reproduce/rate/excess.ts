@@ -7,12 +7,12 @@
  *     judgePlanned, judgeGiven     findConfirmedExcess    The excess must give a counterexample, as in `check`.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { CURVE_RESOLUTION } from '../../../model/simulation/tolerances.js';
-import { type Experiment, hasExplicitBound, underTestOf } from '../experiment/experiment.js';
-import { inconclusive, type Judgment, threeDigits } from '../experiment/judgment.js';
+import { maxOf } from '../../../common/arrays.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { CURVE_RESOLUTION } from '../../../model/simulation/tolerances.ts';
+import { type Experiment, hasExplicitBound, underTestOf } from '../experiment/experiment.ts';
+import { inconclusive, type Judgment, threeDigits } from '../experiment/judgment.ts';
 import {
   exceedsBound,
   failingSides,
@@ -22,9 +22,9 @@ import {
   type Statistic,
   standardError,
   summarize,
-} from '../experiment/statistics.js';
-import type { Sweep, SweepOptions } from '../record/sweep.js';
-import { confirmViolation } from './confirmation.js';
+} from '../experiment/statistics.ts';
+import type { Sweep, SweepOptions } from '../record/sweep.ts';
+import { confirmViolation } from './confirmation.ts';
 
 type Sampling = Pick<SweepOptions, 'runs' | 'seed'>;
 

@@ -7,14 +7,14 @@
  * length.
  */
 
-import type { Measure } from '../../../model/definitions/measure.js';
-import type { Method } from '../../../model/definitions/method.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import { ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { seededStreams } from '../../../numerics/random.js';
-import { readBoundSlope } from '../bound/boundDecay.js';
-import { CostMeter } from '../experiment/cost.js';
+import type { Measure } from '../../../model/definitions/measure.ts';
+import type { Method } from '../../../model/definitions/method.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { seededStreams } from '../../../numerics/random.ts';
+import { readBoundSlope } from '../bound/boundDecay.ts';
+import { CostMeter } from '../experiment/cost.ts';
 import {
   type Experiment,
   FEWEST_POINTS,
@@ -22,22 +22,22 @@ import {
   NoExperiment,
   showsLinearRate,
   unlessRejected,
-} from '../experiment/experiment.js';
-import { hasDiverged, type Point } from '../experiment/statistics.js';
-import type { ChangedExperiment } from '../givenExperiment.js';
-import { hasSettled } from './linearPhase.js';
-import { findUnresolved, mayHaveFloor, REVEALING_LOG_DECREASE } from './slopes.js';
+} from '../experiment/experiment.ts';
+import { hasDiverged, type Point } from '../experiment/statistics.ts';
+import type { ChangedExperiment } from '../givenExperiment.ts';
+import { hasSettled } from './linearPhase.ts';
+import { findUnresolved, mayHaveFloor, REVEALING_LOG_DECREASE } from './slopes.ts';
 
 /** The points of a linear rate between k and 2k. */
 const POINTS_PER_DOUBLING = 16;
 
 /** The method has solved the problem before the sweep has enough points. */
 export class SolvedEarly extends NoExperiment {
-  constructor(
-    swept: string,
-    readonly iterations: number,
-  ) {
+  readonly iterations: number;
+
+  constructor(swept: string, iterations: number) {
     super(`the error falls to the accuracy of the optimum by ${swept} = ${iterations}, which is too soon for a slope`);
+    this.iterations = iterations;
   }
 }
 

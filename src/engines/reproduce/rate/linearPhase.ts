@@ -15,9 +15,9 @@
  * depends on T. So `isStraight` also compares the slopes on both halves of that range, which differ by a third.
  */
 
-import { minOf } from '../../../common/arrays.js';
-import { mean } from '../../../numerics/means.js';
-import { fitLogarithms, halvesOf, type Point, SLOPE_TOLERANCE } from '../experiment/statistics.js';
+import { minOf } from '../../../common/arrays.ts';
+import { mean } from '../../../numerics/means.ts';
+import { fitLogarithms, halvesOf, type Point, SLOPE_TOLERANCE } from '../experiment/statistics.ts';
 
 /** The linear phase ends at most this factor above the final level. */
 const LARGEST_MARGIN = 30;

@@ -6,13 +6,13 @@
  * above 1 is vacuous in this run, since a method that does not move satisfies it.
  */
 
-import { formatNumber } from '../../../common/layout.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { isScaling, showsLinearRate } from '../experiment/experiment.js';
-import { initialValue, type Sweep } from '../record/sweep.js';
-import { runAtRest } from './controls.js';
-import type { Fit } from './slopes.js';
+import { formatNumber } from '../../../common/layout.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { isScaling, showsLinearRate } from '../experiment/experiment.ts';
+import { initialValue, type Sweep } from '../record/sweep.ts';
+import { runAtRest } from './controls.ts';
+import type { Fit } from './slopes.ts';
 
 /** The largest share of the initial error, and the largest factors between the bound and the curve. */
 const LIMITS = { share: 0.1, error: 100, iterations: 10 };

@@ -3,10 +3,10 @@
  * point, and the ablation ends clearly above it.
  */
 
-import type { Experiment } from '../experiment/experiment.js';
-import { inconclusive, type Judgment, threeDigits } from '../experiment/judgment.js';
-import type { Point } from '../experiment/statistics.js';
-import { type BoundComparison, CLEAR_FACTOR } from './excess.js';
+import type { Experiment } from '../experiment/experiment.ts';
+import { inconclusive, type Judgment, threeDigits } from '../experiment/judgment.ts';
+import type { Point } from '../experiment/statistics.ts';
+import { type BoundComparison, CLEAR_FACTOR } from './excess.ts';
 
 /**
  * Compares the ablation with the bound of the method's run, because the ablation may satisfy a bound of its own.

@@ -11,8 +11,8 @@
  * exponents within 0.1 count as equal. Two values of log q count as equal within 10%.
  */
 
-import { CURVE_RESOLUTION } from '../../../model/simulation/tolerances.js';
-import { hasFloor, readBoundSlope } from '../bound/boundDecay.js';
+import { CURVE_RESOLUTION } from '../../../model/simulation/tolerances.ts';
+import { hasFloor, readBoundSlope } from '../bound/boundDecay.ts';
 import {
   type Experiment,
   FEWEST_POINTS,
@@ -20,8 +20,8 @@ import {
   isAudited,
   showsLinearRate,
   sweepsIterations,
-} from '../experiment/experiment.js';
-import { attainsRate, inconclusive, type Judgment, joinNotes, threeDigits } from '../experiment/judgment.js';
+} from '../experiment/experiment.ts';
+import { attainsRate, inconclusive, type Judgment, joinNotes, threeDigits } from '../experiment/judgment.ts';
 import {
   exponentOf,
   halvesOf,
@@ -31,9 +31,9 @@ import {
   meanInterval,
   type Point,
   SLOPE_TOLERANCE,
-} from '../experiment/statistics.js';
-import type { Sweep } from '../record/sweep.js';
-import { fitLinearPhase, isStraight, type LinearPhase, oscillates, risesAgain, slopeChangeOf } from './linearPhase.js';
+} from '../experiment/statistics.ts';
+import type { Sweep } from '../record/sweep.ts';
+import { fitLinearPhase, isStraight, type LinearPhase, oscillates, risesAgain, slopeChangeOf } from './linearPhase.ts';
 
 export interface Fit {
   readonly points: readonly Point[];

@@ -1,12 +1,12 @@
 /** Finds the number of iterations that a budget of gradients, passes or rounds pays for. */
 
-import { InstanceError } from '../../../common/errors.js';
-import { formatNumber } from '../../../common/layout.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { seededStreams } from '../../../numerics/random.js';
-import { CostMeter, type CostUnit, type OracleCosts } from '../experiment/cost.js';
-import type { RunPlan } from '../plan/planRun.js';
-import { expectFeasibleLoops, findInnerLoops, type InnerLoops } from './innerLoops.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { formatNumber } from '../../../common/layout.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { seededStreams } from '../../../numerics/random.ts';
+import { CostMeter, type CostUnit, type OracleCosts } from '../experiment/cost.ts';
+import type { RunPlan } from '../plan/planRun.ts';
+import { expectFeasibleLoops, findInnerLoops, type InnerLoops } from './innerLoops.ts';
 
 /** The length of a run. */
 export interface Budget {

@@ -5,17 +5,17 @@
  * and the cost of the first iterations must not be extrapolated linearly.
  */
 
-import { expectSize, isWithinLimit } from '../../../common/limits.js';
-import { withoutCounting } from '../../../common/work.js';
-import { COUNTER } from '../../../language/ir/build.js';
-import { compile, freeSymbols, leavesOf, mapLeaves, operation } from '../../../language/ir/formula.js';
-import type { Expr, Reference, Statement } from '../../../language/ir/nodes.js';
-import { parameterKey } from '../../../language/ir/symbols.js';
-import { substitute, timeOf } from '../../../language/ir/traverse.js';
-import { parameterFormula } from '../../../model/definitions/method.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { RunPlan } from '../plan/planRun.js';
+import { expectSize, isWithinLimit } from '../../../common/limits.ts';
+import { withoutCounting } from '../../../common/work.ts';
+import { COUNTER } from '../../../language/ir/build.ts';
+import { compile, freeSymbols, leavesOf, mapLeaves, operation } from '../../../language/ir/formula.ts';
+import type { Expr, Reference, Statement } from '../../../language/ir/nodes.ts';
+import { parameterKey } from '../../../language/ir/symbols.ts';
+import { substitute, timeOf } from '../../../language/ir/traverse.ts';
+import { parameterFormula } from '../../../model/definitions/method.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { RunPlan } from '../plan/planRun.ts';
 
 export interface InnerLoops {
   /** Returns the number of inner iterations in iteration k. */

@@ -6,20 +6,20 @@
  *     stepsTo      the number of iterations until it has fallen by that factor, for a linear rate
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { suggestKnown } from '../../../common/suggestions.js';
-import { measuredSymbols } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { suggestKnown } from '../../../common/suggestions.ts';
+import { measuredSymbols } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
 import {
   type Case,
   describeFailedCondition,
   type Experiment,
   logSpaced,
   NoExperiment,
-} from '../experiment/experiment.js';
-import { type Sample, summarize } from '../experiment/statistics.js';
-import { gradientsPerIteration } from '../plan/probes.js';
-import { compileClaim, type Row, type Run, recordCurve, worstRow } from './recordCurve.js';
+} from '../experiment/experiment.ts';
+import { type Sample, summarize } from '../experiment/statistics.ts';
+import { gradientsPerIteration } from '../plan/probes.ts';
+import { compileClaim, type Row, type Run, recordCurve, worstRow } from './recordCurve.ts';
 
 /** One run of an experiment at one value of the swept variable. */
 export interface PointRun extends Run {

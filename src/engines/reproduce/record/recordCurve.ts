@@ -15,20 +15,20 @@
  * it.
  */
 
-import { freeSymbols } from '../../../language/ir/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Measurements } from '../../../model/definitions/theorem.js';
-import { type Comparer, comparer } from '../../../model/simulation/compare/compare.js';
-import { BYTES_PER_ROW, expectMemory } from '../../../model/simulation/memory.js';
-import type { Prepared } from '../../../model/simulation/run/prepareRuns.js';
-import { rowScope } from '../../../model/simulation/run/rowScope.js';
-import { hasStopped } from '../../../model/simulation/run/rowStates.js';
-import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { type Streams, watchedStreams } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { CostMeter } from '../experiment/cost.js';
-import type { Point, Sample } from '../experiment/statistics.js';
+import { freeSymbols } from '../../../language/ir/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Measurements } from '../../../model/definitions/theorem.ts';
+import { type Comparer, comparer } from '../../../model/simulation/compare/compare.ts';
+import { BYTES_PER_ROW, expectMemory } from '../../../model/simulation/memory.ts';
+import type { Prepared } from '../../../model/simulation/run/prepareRuns.ts';
+import { rowScope } from '../../../model/simulation/run/rowScope.ts';
+import { hasStopped } from '../../../model/simulation/run/rowStates.ts';
+import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { type Streams, watchedStreams } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { CostMeter } from '../experiment/cost.ts';
+import type { Point, Sample } from '../experiment/statistics.ts';
 
 /** One run of a method, before it starts. */
 export interface Run {

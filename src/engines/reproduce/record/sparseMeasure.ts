@@ -1,8 +1,8 @@
 /** Makes an average of full gradients or losses affordable on a large data set. */
 
-import type { Measure } from '../../../model/definitions/measure.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
+import type { Measure } from '../../../model/definitions/measure.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
 
 /** The factor by which k grows before the full gradient is evaluated again. */
 const REFRESH = 1.5;

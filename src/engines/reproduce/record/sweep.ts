@@ -9,10 +9,10 @@
  * plain data, which `slopes.ts` fits and `judge.ts` judges.
  */
 
-import { abortingAfter, workDone } from '../../../common/work.js';
-import { type Prepared, prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { floatScopeOf } from '../../../model/simulation/setup/symbolValues.js';
-import { type Streams, seededStreams } from '../../../numerics/random.js';
+import { abortingAfter, workDone } from '../../../common/work.ts';
+import { type Prepared, prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { floatScopeOf } from '../../../model/simulation/setup/symbolValues.ts';
+import { type Streams, seededStreams } from '../../../numerics/random.ts';
 import {
   type Case,
   type Experiment,
@@ -21,7 +21,7 @@ import {
   observesOneRun,
   type StoppingRule,
   underTestOf,
-} from '../experiment/experiment.js';
+} from '../experiment/experiment.ts';
 import {
   MEAN,
   type Point,
@@ -30,8 +30,8 @@ import {
   type Statistic,
   statisticOf,
   summarize,
-} from '../experiment/statistics.js';
-import { caseValidator } from '../plan/declaredExperiment.js';
+} from '../experiment/statistics.ts';
+import { caseValidator } from '../plan/declaredExperiment.ts';
 import {
   MAX_STEPS,
   measureAtHorizon,
@@ -39,8 +39,8 @@ import {
   type PointRun,
   rowsOfPoint,
   STOPPED_EARLY,
-} from './measurePoint.js';
-import { byIteration, type Run, recordCurve, repeatRuns, worstRow } from './recordCurve.js';
+} from './measurePoint.ts';
+import { byIteration, type Run, recordCurve, repeatRuns, worstRow } from './recordCurve.ts';
 
 export interface SweepOptions {
   readonly seed: number;

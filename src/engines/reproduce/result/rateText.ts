@@ -1,8 +1,8 @@
 /** Writes a measured rate as text. */
 
-import { unicodeSymbol } from '../../../common/greek.js';
-import { formatFactor, formatNumber } from '../../../common/layout.js';
-import type { Reproduction } from './reproduction.js';
+import { unicodeSymbol } from '../../../common/greek.ts';
+import { formatFactor, formatNumber } from '../../../common/layout.ts';
+import type { Reproduction } from './reproduction.ts';
 
 /** Formats a fitted slope as `k^-0.98`, or for a linear rate as `0.91^k`. */
 export function formatDecay(

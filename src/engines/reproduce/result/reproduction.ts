@@ -1,15 +1,15 @@
 /** The result of an experiment, and its conversion from a finished sweep. */
 
-import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
-import { standardSymbol } from '../../../language/ir/symbolTable.js';
-import { isSame } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { AXES } from '../../../model/problems/assumption.js';
-import type { AxisScale } from '../../../model/reader/fields/experimentSpec.js';
-import type { ModelOptions } from '../../data/model.js';
-import type { Counterexample } from '../../testing/verdict/verdict.js';
-import { type Cost, meanCost } from '../experiment/cost.js';
+import { evaluate, freeSymbols } from '../../../language/ir/formula.ts';
+import { standardSymbol } from '../../../language/ir/symbolTable.ts';
+import { isSame } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { AXES } from '../../../model/problems/assumption.ts';
+import type { AxisScale } from '../../../model/reader/fields/experimentSpec.ts';
+import type { ModelOptions } from '../../data/model.ts';
+import type { Counterexample } from '../../testing/verdict/verdict.ts';
+import { type Cost, meanCost } from '../experiment/cost.ts';
 import {
   type Experiment,
   hasExplicitBound,
@@ -20,16 +20,16 @@ import {
   showsLinearRate,
   sweepsIterations,
   underTestOf,
-} from '../experiment/experiment.js';
-import { isPowerLaw, meanInterval, type Point } from '../experiment/statistics.js';
-import { leftSideTitle } from '../plan/sharedMeasure.js';
-import type { ModelName } from '../problem/dataProblem.js';
-import type { ControlResult } from '../rate/controls.js';
-import { judgeLooseness } from '../rate/looseness.js';
-import { type Fit, findLinearPhase, fittedPoints, whyNoRate } from '../rate/slopes.js';
-import { initialValue, type Sweep, scopeAt } from '../record/sweep.js';
-import { finite, type RateStatus } from './resultTable.js';
-import { constantsOf, describeNoise, describeSetting, parameterValues } from './setting.js';
+} from '../experiment/experiment.ts';
+import { isPowerLaw, meanInterval, type Point } from '../experiment/statistics.ts';
+import { leftSideTitle } from '../plan/sharedMeasure.ts';
+import type { ModelName } from '../problem/dataProblem.ts';
+import type { ControlResult } from '../rate/controls.ts';
+import { judgeLooseness } from '../rate/looseness.ts';
+import { type Fit, findLinearPhase, fittedPoints, whyNoRate } from '../rate/slopes.ts';
+import { initialValue, type Sweep, scopeAt } from '../record/sweep.ts';
+import { finite, type RateStatus } from './resultTable.ts';
+import { constantsOf, describeNoise, describeSetting, parameterValues } from './setting.ts';
 
 /** The result of one experiment. A number that is not finite is null. */
 export interface Reproduction {

@@ -1,9 +1,9 @@
 /** The one table that `run` and `reproduce` return, and its construction from curves. */
 
-import type { AxisScale } from '../../../model/reader/fields/experimentSpec.js';
-import type { LoadedTheorem } from '../../../model/simulation/setup/registry.js';
-import type { Counterexample } from '../../testing/verdict/verdict.js';
-import { COSTS, type Cost } from '../experiment/cost.js';
+import type { AxisScale } from '../../../model/reader/fields/experimentSpec.ts';
+import type { LoadedTheorem } from '../../../model/simulation/setup/registry.ts';
+import type { Counterexample } from '../../testing/verdict/verdict.ts';
+import { COSTS, type Cost } from '../experiment/cost.ts';
 
 /** The status of a measured rate. */
 export type RateStatus =

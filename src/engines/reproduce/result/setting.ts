@@ -1,22 +1,22 @@
 /** Describes the problem, the noise and the parameters of a sweep, so that its figure can be read alone. */
 
-import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { parameterFormula } from '../../../model/definitions/method.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { idOf } from '../../../model/library/loadTheorem.js';
-import type { Axis } from '../../../model/problems/assumption.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { isOfFamily } from '../../../model/simulation/setup/hypotheses.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { statedValues, symbolText } from '../../../model/simulation/text/describe.js';
-import { seededStreams } from '../../../numerics/random.js';
-import { arbitraryValues } from '../../testing/verdict/arbitraryChoices.js';
-import { isStepSize, underTestOf } from '../experiment/experiment.js';
-import { shortValue } from '../experiment/judgment.js';
-import { type Sweep, scopeAt } from '../record/sweep.js';
+import { evaluate, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { parameterFormula } from '../../../model/definitions/method.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { idOf } from '../../../model/library/loadTheorem.ts';
+import type { Axis } from '../../../model/problems/assumption.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { isOfFamily } from '../../../model/simulation/setup/hypotheses.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { statedValues, symbolText } from '../../../model/simulation/text/describe.ts';
+import { seededStreams } from '../../../numerics/random.ts';
+import { arbitraryValues } from '../../testing/verdict/arbitraryChoices.ts';
+import { isStepSize, underTestOf } from '../experiment/experiment.ts';
+import { shortValue } from '../experiment/judgment.ts';
+import { type Sweep, scopeAt } from '../record/sweep.ts';
 
 export function describeSetting(sweep: Sweep): string[] {
   const { underTest, casesAt, values } = sweep.experiment;

@@ -1,12 +1,12 @@
 /** Finds the claims that only a constant function could refute. No scenario is one. */
 
-import { ownValue } from '../../../common/records.js';
-import { leavesOf } from '../../../language/ir/formula.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { isOfRun } from '../../../language/ir/time.js';
-import { closureOfNames } from '../../../model/problems/facts.js';
-import { rules } from '../../../model/simulation/setup/registry.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { ownValue } from '../../../common/records.ts';
+import { leavesOf } from '../../../language/ir/formula.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
+import { closureOfNames } from '../../../model/problems/facts.ts';
+import { rules } from '../../../model/simulation/setup/registry.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 
 /**
  * A constant function satisfies a growth condition such as PL with every constant, while all others have mu <= L. That

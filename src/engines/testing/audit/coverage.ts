@@ -1,11 +1,11 @@
 /** Finds assumptions that are tested only on functions with stronger properties. */
-import { closureOfNames } from '../../../model/problems/facts.js';
-import { NoTestCase, type ScenarioCombination } from '../../../model/simulation/cases/generateTestCase.js';
-import { hardCombinations } from '../../../model/simulation/cases/hardScenarios.js';
-import { scenarioCombinations } from '../../../model/simulation/cases/scenarioCombinations.js';
-import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.js';
-import { type Library, requirementsOf, rules, sharedProperty } from '../../../model/simulation/setup/registry.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { closureOfNames } from '../../../model/problems/facts.ts';
+import { NoTestCase, type ScenarioCombination } from '../../../model/simulation/cases/generateTestCase.ts';
+import { hardCombinations } from '../../../model/simulation/cases/hardScenarios.ts';
+import { scenarioCombinations } from '../../../model/simulation/cases/scenarioCombinations.ts';
+import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.ts';
+import { type Library, requirementsOf, rules, sharedProperty } from '../../../model/simulation/setup/registry.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 
 /** The scenarios that test an assumption without having a stronger property. */
 export interface Coverage {

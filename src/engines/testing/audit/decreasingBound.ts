@@ -1,13 +1,13 @@
 /** Decides whether a bound decreases as the number of iterations grows. */
 
-import { compile, freeSymbols } from '../../../language/ir/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { scopeOf } from '../../../model/simulation/setup/symbolValues.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
+import { compile, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { scopeOf } from '../../../model/simulation/setup/symbolValues.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
 
 /** Whether the right side of a claim is smaller after very many iterations than after a few. */
 export function decreasesWithSteps(underTest: TheoremUnderTest, claim: Claim, testCase: TestCase): boolean {

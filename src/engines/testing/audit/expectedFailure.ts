@@ -1,17 +1,17 @@
 /** Tests a claim that is expected to fail, such as a mutant. */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { isOutOfWork } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/claim.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { isOutOfWork } from '../../../common/work.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonRecords,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import { catchUnsupported, type LabeledTestCase, type TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.js';
-import { testClaim } from '../testClaim.js';
-import { type ClaimResult, FLOAT_DIGITS } from '../verdict/claimResult.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import { catchUnsupported, type LabeledTestCase, type TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.ts';
+import { testClaim } from '../testClaim.ts';
+import { type ClaimResult, FLOAT_DIGITS } from '../verdict/claimResult.ts';
 
 /**
  * An excess far above the rounding error of float64 decides the result at once. Otherwise the claim is tested like one

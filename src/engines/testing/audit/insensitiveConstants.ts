@@ -1,18 +1,18 @@
 /** Finds the numbers in a bound that the tests do not constrain. */
 
-import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
-import { isOutOfWork } from '../../../common/work.js';
-import { reference } from '../../../language/ir/build.js';
-import { compile, freeSymbols, operation } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isApply, isLiteral, rewrite } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { ExactRecord } from '../verdict/verdict.js';
-import { DIRECT_COMPARISON, largestViolation } from './expectedFailure.js';
+import { BoundlabError, UnsupportedError } from '../../../common/errors.ts';
+import { isOutOfWork } from '../../../common/work.ts';
+import { reference } from '../../../language/ir/build.ts';
+import { compile, freeSymbols, operation } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isApply, isLiteral, rewrite } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { ExactRecord } from '../verdict/verdict.ts';
+import { DIRECT_COMPARISON, largestViolation } from './expectedFailure.ts';
 
 export interface ClaimEvidence {
   /** The test cases, starting with those that came closest to the bound. */

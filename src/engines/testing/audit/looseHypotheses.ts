@@ -2,13 +2,13 @@
  * Finds a hypothesis whose constants are too large on every tested problem, so that only a smaller class was tested.
  */
 
-import { isCondition, type Requirement } from '../../../model/problems/assumption.js';
-import { nearestAssumptionText } from '../../../model/problems/conditions/nearestAssumption.js';
-import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.js';
-import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.js';
-import { requirementsOf } from '../../../model/simulation/setup/registry.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { premisesOf, tightTerms } from '../../../model/simulation/setup/writtenHypotheses.js';
+import { isCondition, type Requirement } from '../../../model/problems/assumption.ts';
+import { nearestAssumptionText } from '../../../model/problems/conditions/nearestAssumption.ts';
+import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.ts';
+import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.ts';
+import { requirementsOf } from '../../../model/simulation/setup/registry.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { premisesOf, tightTerms } from '../../../model/simulation/setup/writtenHypotheses.ts';
 
 /** Returns a warning unless each term of each certified hypothesis is tight on some test case. */
 export function untestedTightness(underTest: TheoremUnderTest, pool: readonly LabeledTestCase[]): string | undefined {

@@ -5,20 +5,20 @@
  * are those that the theorem lists as attaining its bound.
  */
 
-import { FormulaError, UnsupportedError } from '../../../common/errors.js';
-import type { Ablation, Change, Mutant } from '../../../model/definitions/theorem.js';
-import { changeTheorem, perClaimChanges } from '../../../model/simulation/cases/applyMutant.js';
-import { caseEntries, drawPool } from '../../../model/simulation/cases/testCasePool.js';
-import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { mutantText } from '../../../model/simulation/text/describe.js';
-import { refutedByClimbing } from '../search/hillClimbing.js';
-import { retryUntilApplicable } from '../testClaim.js';
-import { type ClaimResult, verdictOf } from '../verdict/claimResult.js';
-import { finite } from '../verdict/summary.js';
-import type { AblationResult, MutantResult, Outcome } from '../verdict/verdict.js';
-import { testFalseClaim } from './expectedFailure.js';
-import { validateAblation } from './validateAblation.js';
+import { FormulaError, UnsupportedError } from '../../../common/errors.ts';
+import type { Ablation, Change, Mutant } from '../../../model/definitions/theorem.ts';
+import { changeTheorem, perClaimChanges } from '../../../model/simulation/cases/applyMutant.ts';
+import { caseEntries, drawPool } from '../../../model/simulation/cases/testCasePool.ts';
+import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { mutantText } from '../../../model/simulation/text/describe.ts';
+import { refutedByClimbing } from '../search/hillClimbing.ts';
+import { retryUntilApplicable } from '../testClaim.ts';
+import { type ClaimResult, verdictOf } from '../verdict/claimResult.ts';
+import { finite } from '../verdict/summary.ts';
+import type { AblationResult, MutantResult, Outcome } from '../verdict/verdict.ts';
+import { testFalseClaim } from './expectedFailure.ts';
+import { validateAblation } from './validateAblation.ts';
 
 /** A mutant measures the tests and not the theorem. With a fixed seed, no true theorem fails because of its seed. */
 const MUTATION_SEED = 1;

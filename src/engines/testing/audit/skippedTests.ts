@@ -1,8 +1,8 @@
 /** Lists the tests that a theorem does not get because of its form, or because its scenarios were chosen. */
 
-import { plural } from '../../../common/layout.js';
-import { MAX_OUTCOMES } from '../../../model/simulation/dense/conditionalMean.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { plural } from '../../../common/layout.ts';
+import { MAX_OUTCOMES } from '../../../model/simulation/dense/conditionalMean.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 
 /** The worst case and the proof are not listed, since their stages give their own reasons. */
 export function listSkippedTests(underTest: TheoremUnderTest): string[] {

@@ -1,13 +1,13 @@
 /** Lists the ranges in which a theorem was tested, if they are narrower than its hypotheses. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { userName } from '../../../language/ir/symbols.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { describeParameter } from '../../../model/simulation/setup/hypotheses.js';
-import { writtenText } from '../../../model/simulation/text/describe.js';
-import type { SearchStage } from '../stages/searchStage.js';
-import type { ClaimSearchResult } from '../verdict/searchResult.js';
-import type { TestedRange } from '../verdict/verdict.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { describeParameter } from '../../../model/simulation/setup/hypotheses.ts';
+import { writtenText } from '../../../model/simulation/text/describe.ts';
+import type { SearchStage } from '../stages/searchStage.ts';
+import type { ClaimSearchResult } from '../verdict/searchResult.ts';
+import type { TestedRange } from '../verdict/verdict.ts';
 
 /** Leaves out the horizon and the sizes that the record of the search already gives. */
 export function listTestedRanges(theorem: Theorem, { record, unbounded = [] }: SearchStage): TestedRange[] {

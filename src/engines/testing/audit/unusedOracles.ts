@@ -2,16 +2,16 @@
  * Rejects assumptions about an oracle that the method never calls, which would make every bound about that oracle hold.
  */
 
-import { DefinitionError, UnsupportedError } from '../../../common/errors.js';
-import type { Axis } from '../../../model/problems/assumption.js';
-import { fieldOf } from '../../../model/problems/assumption.js';
-import { effortOf } from '../../../model/simulation/effort.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { requirementsOf } from '../../../model/simulation/setup/registry.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../../numerics/random.js';
+import { DefinitionError, UnsupportedError } from '../../../common/errors.ts';
+import type { Axis } from '../../../model/problems/assumption.ts';
+import { fieldOf } from '../../../model/problems/assumption.ts';
+import { effortOf } from '../../../model/simulation/effort.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { requirementsOf } from '../../../model/simulation/setup/registry.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../../numerics/random.ts';
 
 const ORACLES = {
   noise: {

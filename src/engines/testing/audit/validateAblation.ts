@@ -3,14 +3,14 @@
  * Those test cases must violate only the hypotheses that the ablation names.
  */
 
-import { isSame } from '../../../language/ir/traverse.js';
-import { applyChange } from '../../../model/definitions/applyChange.js';
-import { splitList } from '../../../model/definitions/parameterRules.js';
-import type { Ablation } from '../../../model/definitions/theorem.js';
-import type { BrokenHypothesis } from '../../../model/simulation/cases/admissibility.js';
-import { EXACT_GRADIENTS, violatedHypotheses } from '../../../model/simulation/cases/userTestCase.js';
-import { resolveDeclaredCase } from '../../../model/simulation/setup/declaredCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { isSame } from '../../../language/ir/traverse.ts';
+import { applyChange } from '../../../model/definitions/applyChange.ts';
+import { splitList } from '../../../model/definitions/parameterRules.ts';
+import type { Ablation } from '../../../model/definitions/theorem.ts';
+import type { BrokenHypothesis } from '../../../model/simulation/cases/admissibility.ts';
+import { EXACT_GRADIENTS, violatedHypotheses } from '../../../model/simulation/cases/userTestCase.ts';
+import { resolveDeclaredCase } from '../../../model/simulation/setup/declaredCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 
 /**
  * Returns why an ablation is invalid, or undefined. Its field `drops` lists what it removes: 'convex, eta' names an

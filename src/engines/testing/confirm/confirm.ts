@@ -25,30 +25,30 @@
  * or else measures the rounding errors of a solver (`solverRounding.ts`).
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import { abortingAfter, noteCutShort } from '../../../common/work.js';
-import { conjunction } from '../../../language/ir/build.js';
-import { freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { conjuncts, isApply } from '../../../language/ir/traverse.js';
-import { iterationText } from '../../../language/print/notation.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Precision } from '../../../model/simulation/arithmetics.js';
-import { describeFailedAudit } from '../../../model/simulation/cases/validateScenario.js';
-import type { Comparison } from '../../../model/simulation/compare/compare.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { abortingAfter, noteCutShort } from '../../../common/work.ts';
+import { conjunction } from '../../../language/ir/build.ts';
+import { freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { conjuncts, isApply } from '../../../language/ir/traverse.ts';
+import { iterationText } from '../../../language/print/notation.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Precision } from '../../../model/simulation/arithmetics.ts';
+import { describeFailedAudit } from '../../../model/simulation/cases/validateScenario.ts';
+import type { Comparison } from '../../../model/simulation/compare/compare.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonKey,
   comparisonRecords,
   usesRowIndex,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import { failureEvents } from '../../../model/simulation/compare/exactProbability.js';
-import { hasSolverDiverged } from '../../../model/simulation/run/rowStates.js';
-import { catchUnsupported, type TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import { failureEvents } from '../../../model/simulation/compare/exactProbability.ts';
+import { hasSolverDiverged } from '../../../model/simulation/run/rowStates.ts';
+import { catchUnsupported, type TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 import {
   ACCUMULATED_ERROR,
   COMPUTATION_ERROR,
@@ -57,18 +57,18 @@ import {
   FLOAT_MARGIN,
   ROUNDING_DECAY,
   STRICT_TOLERANCE,
-} from '../../../model/simulation/tolerances.js';
-import { overflowCount } from '../../../numerics/overflow.js';
-import { instanceScale } from '../dimensions/instanceScale.js';
-import { confirmationLimit } from '../verdict/budget.js';
-import { FLOAT_DIGITS, type Violation } from '../verdict/claimResult.js';
-import { probabilityText, survivesRounding } from './confirmProbability.js';
-import { haveSameExcess, isAtLeast } from './excess.js';
-import { testHypotheses } from './hypothesisGate.js';
-import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.js';
-import { decideWithIntervals } from './intervalDecision.js';
-import { isSimilarExcess, survivesJitter } from './jitter.js';
-import { findMeasuredViolation } from './solverRounding.js';
+} from '../../../model/simulation/tolerances.ts';
+import { overflowCount } from '../../../numerics/overflow.ts';
+import { instanceScale } from '../dimensions/instanceScale.ts';
+import { confirmationLimit } from '../verdict/budget.ts';
+import { FLOAT_DIGITS, type Violation } from '../verdict/claimResult.ts';
+import { probabilityText, survivesRounding } from './confirmProbability.ts';
+import { haveSameExcess, isAtLeast } from './excess.ts';
+import { testHypotheses } from './hypothesisGate.ts';
+import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.ts';
+import { decideWithIntervals } from './intervalDecision.ts';
+import { isSimilarExcess, survivesJitter } from './jitter.ts';
+import { findMeasuredViolation } from './solverRounding.ts';
 
 /** Digits of the first high-precision run. */
 export const PRECISE_DIGITS = 60;

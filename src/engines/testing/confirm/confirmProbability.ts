@@ -11,16 +11,16 @@
  * therefore counts only if it fails in float64, and by the same amount in several precise arithmetics.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import type { Comparison } from '../../../model/simulation/compare/compare.js';
-import { type FailureEvent, probabilityPaths } from '../../../model/simulation/compare/exactProbability.js';
-import { catchUnsupported, type TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { haveSameExcess } from './excess.js';
-import { hasExactSolution } from './inexactData.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import type { Comparison } from '../../../model/simulation/compare/compare.ts';
+import { type FailureEvent, probabilityPaths } from '../../../model/simulation/compare/exactProbability.ts';
+import { catchUnsupported, type TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { haveSameExcess } from './excess.ts';
+import { hasExactSolution } from './inexactData.ts';
 
 /** Tests whether the paths of a test case can be enumerated, and repeated in high precision. */
 export function hasExactProbability(runner: TestRunner, claim: Claim, testCase: TestCase): boolean {

@@ -1,16 +1,16 @@
 /** Converts a confirmed violation into the counterexample of a verdict. */
 
-import { shellWord } from '../../../common/shell.js';
-import { leadOf } from '../../../model/definitions/claim.js';
-import { ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import { REPEATS_START } from '../../../model/simulation/compare/uncompared.js';
-import type { Level } from '../../../model/simulation/effort.js';
-import { hasSolverDiverged } from '../../../model/simulation/run/rowStates.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { recompute } from '../reference/recompute.js';
-import type { Violation } from '../verdict/claimResult.js';
-import { describeCase } from '../verdict/describeTestCase.js';
-import type { Counterexample, Verdict } from '../verdict/verdict.js';
+import { shellWord } from '../../../common/shell.ts';
+import { leadOf } from '../../../model/definitions/claim.ts';
+import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import { REPEATS_START } from '../../../model/simulation/compare/uncompared.ts';
+import type { Level } from '../../../model/simulation/effort.ts';
+import { hasSolverDiverged } from '../../../model/simulation/run/rowStates.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { recompute } from '../reference/recompute.ts';
+import type { Violation } from '../verdict/claimResult.ts';
+import { describeCase } from '../verdict/describeTestCase.ts';
+import type { Counterexample, Verdict } from '../verdict/verdict.ts';
 
 /** The options of a check that a replay must repeat. */
 export interface ReplaySettings {

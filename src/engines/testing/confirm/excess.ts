@@ -1,9 +1,9 @@
 /** Compares the amounts by which a claim fails in different arithmetics. */
 
-import { preciseField } from '../../../model/simulation/arithmetics.js';
-import type { Comparison } from '../../../model/simulation/compare/compare.js';
-import { AGREEMENT_TOLERANCE } from '../../../model/simulation/tolerances.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
+import { preciseField } from '../../../model/simulation/arithmetics.ts';
+import type { Comparison } from '../../../model/simulation/compare/compare.ts';
+import { AGREEMENT_TOLERANCE } from '../../../model/simulation/tolerances.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
 
 const excessOf = ({ excess }: Comparison): Scalar => preciseField.literal(String(excess));
 

@@ -6,30 +6,30 @@
  * natural scale.
  */
 
-import { hypotOf } from '../../../common/arrays.js';
-import { COUNT } from '../../../language/ir/build.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Measurements } from '../../../model/definitions/theorem.js';
-import { AXES, conditionAssumption, fieldOf, isCondition } from '../../../model/problems/assumption.js';
-import type { Facts } from '../../../model/problems/facts.js';
-import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
-import { type Precision, preciseField, roughField } from '../../../model/simulation/arithmetics.js';
-import type { Comparison } from '../../../model/simulation/compare/compare.js';
+import { hypotOf } from '../../../common/arrays.ts';
+import { COUNT } from '../../../language/ir/build.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Measurements } from '../../../model/definitions/theorem.ts';
+import { AXES, conditionAssumption, fieldOf, isCondition } from '../../../model/problems/assumption.ts';
+import type { Facts } from '../../../model/problems/facts.ts';
+import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
+import { type Precision, preciseField, roughField } from '../../../model/simulation/arithmetics.ts';
+import type { Comparison } from '../../../model/simulation/compare/compare.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonKey,
   comparisonRecords,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import type { Observed } from '../../../model/simulation/run/prepareRuns.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { variableFor } from '../../../model/simulation/text/describe.js';
-import { CONSTANT_ERROR, EXACT_RESIDUAL, NEGLIGIBLE } from '../../../model/simulation/tolerances.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { instanceScale } from '../dimensions/instanceScale.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import type { Observed } from '../../../model/simulation/run/prepareRuns.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { variableFor } from '../../../model/simulation/text/describe.ts';
+import { CONSTANT_ERROR, EXACT_RESIDUAL, NEGLIGIBLE } from '../../../model/simulation/tolerances.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { instanceScale } from '../dimensions/instanceScale.ts';
 
 /**
  * Whether f* is the value at x*, and x* is a fixed point of the proximal gradient step if f is smooth, both to 60

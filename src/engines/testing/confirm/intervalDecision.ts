@@ -1,16 +1,16 @@
 /** Decides a claim about a closed formula of numbers on one test case, rigorously, in interval arithmetic. */
 
-import { compile } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isTrue } from '../../../language/ir/scalarOperations.js';
-import { averagedIn, type Claim } from '../../../model/definitions/claim.js';
-import type { Precision } from '../../../model/simulation/arithmetics.js';
-import type { ComparisonMode, ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.js';
-import { CERTAIN, pathWeight } from '../../../model/simulation/enumerate.js';
-import { rowScope } from '../../../model/simulation/run/rowScope.js';
-import type { RunPath, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { IntervalTooWide } from '../../../numerics/intervals.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
+import { compile } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isTrue } from '../../../language/ir/scalarOperations.ts';
+import { averagedIn, type Claim } from '../../../model/definitions/claim.ts';
+import type { Precision } from '../../../model/simulation/arithmetics.ts';
+import type { ComparisonMode, ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.ts';
+import { CERTAIN, pathWeight } from '../../../model/simulation/enumerate.ts';
+import { rowScope } from '../../../model/simulation/run/rowScope.ts';
+import type { RunPath, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { IntervalTooWide } from '../../../numerics/intervals.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
 
 const PRECISIONS: readonly Precision[] = ['60 digits, intervals', '240 digits, intervals'];
 /** This is affordable only without arrays and sums of any length. */

@@ -1,17 +1,17 @@
 /** Distinguishes a violation from a rounding error in float64, by perturbing the initial point. */
 
-import { hypotOf } from '../../../common/arrays.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
+import { hypotOf } from '../../../common/arrays.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonKey,
   comparisonRecords,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { JITTER } from '../../../model/simulation/tolerances.js';
-import { stream } from '../../../numerics/random.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { JITTER } from '../../../model/simulation/tolerances.ts';
+import { stream } from '../../../numerics/random.ts';
 
 /** A rounding error reappears with about the same size and sign in roughly one of five perturbed runs. */
 const PERTURBATIONS = 4;

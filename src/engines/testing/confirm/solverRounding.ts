@@ -13,30 +13,30 @@
  *     cancellation in the problem's code     the last run evaluates f and its gradient with 60 digits
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Method } from '../../../model/definitions/method.js';
-import type { Oracle } from '../../../model/problems/oracle.js';
-import type { Objective } from '../../../model/problems/problem.js';
-import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
-import type { Similarity } from '../../../model/problems/rescaling.js';
-import { preciseField } from '../../../model/simulation/arithmetics.js';
+import { maxOf } from '../../../common/arrays.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Method } from '../../../model/definitions/method.ts';
+import type { Oracle } from '../../../model/problems/oracle.ts';
+import type { Objective } from '../../../model/problems/problem.ts';
+import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
+import type { Similarity } from '../../../model/problems/rescaling.ts';
+import { preciseField } from '../../../model/simulation/arithmetics.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonKey,
   comparisonRecords,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import type { Started } from '../../../model/simulation/compile/method.js';
-import { ROW_STATES } from '../../../model/simulation/run/rowStates.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { AMPLIFIED_ULPS, EXTERNAL_ULPS, FLOAT32_SPACING, UNDERFLOW } from '../../../model/simulation/tolerances.js';
-import { floatField, floatsOf } from '../../../numerics/spaces/float64.js';
-import type { Vector } from '../../../numerics/spaces/space.js';
-import { rescaled } from '../dimensions/rescaled.js';
-import { attemptFarOut } from '../proposals/attempt.js';
-import { hasExactSolution } from './inexactData.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import type { Started } from '../../../model/simulation/compile/method.ts';
+import { ROW_STATES } from '../../../model/simulation/run/rowStates.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { AMPLIFIED_ULPS, EXTERNAL_ULPS, FLOAT32_SPACING, UNDERFLOW } from '../../../model/simulation/tolerances.ts';
+import { floatField, floatsOf } from '../../../numerics/spaces/float64.ts';
+import type { Vector } from '../../../numerics/spaces/space.ts';
+import { rescaled } from '../dimensions/rescaled.ts';
+import { attemptFarOut } from '../proposals/attempt.ts';
+import { hasExactSolution } from './inexactData.ts';
 
 /** The smallest measured/bound that is examined. */
 const CLEAR = 1.05;

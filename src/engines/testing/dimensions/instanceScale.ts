@@ -1,15 +1,15 @@
 /** Estimates the natural size of a quantity on an instance, which determines its rounding error. */
 
-import { hypotOf, maxOf } from '../../../common/arrays.js';
-import { UnitError, unitsOf } from '../../../language/check/units.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Objective } from '../../../model/problems/problem.js';
-import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { pow } from '../../../numerics/pow.js';
-import { symbolDimensions } from './units.js';
+import { hypotOf, maxOf } from '../../../common/arrays.ts';
+import { UnitError, unitsOf } from '../../../language/check/units.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Objective } from '../../../model/problems/problem.ts';
+import { buildSetup, factsOf } from '../../../model/simulation/setup/buildSetup.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { symbolDimensions } from './units.ts';
 
 /**
  * Returns the scale of a claim's left side by dimensional analysis: L |x|^2 or G |x| for function values, and |x| for

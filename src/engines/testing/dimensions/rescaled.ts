@@ -1,14 +1,14 @@
 /** Expresses a test case in other units of f and x. */
 
-import { dimension, scaleOf } from '../../../language/ir/dimension.js';
-import { conditionAssumption } from '../../../model/problems/assumption.js';
-import type { Problem } from '../../../model/problems/problem.js';
-import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
-import type { Similarity } from '../../../model/problems/rescaling.js';
-import { transformedNoise, transformedProblem } from '../../../model/problems/transformedProblem.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { symbolDimensions } from './units.js';
+import { dimension, scaleOf } from '../../../language/ir/dimension.ts';
+import { conditionAssumption } from '../../../model/problems/assumption.ts';
+import type { Problem } from '../../../model/problems/problem.ts';
+import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
+import type { Similarity } from '../../../model/problems/rescaling.ts';
+import { transformedNoise, transformedProblem } from '../../../model/problems/transformedProblem.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { symbolDimensions } from './units.ts';
 
 /** Returns a test case in other units, and the change that its problem needs. */
 export function rescaled(underTest: TheoremUnderTest, { instance, parameters }: TestCase, by: Similarity) {

@@ -1,14 +1,14 @@
 /** Dimensional analysis of the formulas of a theorem. */
 
-import { missingFactors, UnitError, unitsOf } from '../../../language/check/units.js';
-import { dimension, sameDimension, showDimension, standardDimensions } from '../../../language/ir/dimension.js';
-import { freeSymbols, numeralValue } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { ParameterRule } from '../../../model/definitions/theorem.js';
-import { requirementsOf } from '../../../model/simulation/setup/registry.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
+import { missingFactors, UnitError, unitsOf } from '../../../language/check/units.ts';
+import { dimension, sameDimension, showDimension, standardDimensions } from '../../../language/ir/dimension.ts';
+import { freeSymbols, numeralValue } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { ParameterRule } from '../../../model/definitions/theorem.ts';
+import { requirementsOf } from '../../../model/simulation/setup/registry.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 
 /** The unit of a constant depends on an exponent, as in L*|x - y|^nu. */
 export class VaryingUnitError extends UnitError {}

@@ -1,12 +1,12 @@
 /** Lengthens the ordinary test cases of a theorem that has a custom computation, or excludes all tiny problems. */
 
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { type InstanceGenerator, record, type Sizes, sample } from '../../../model/problems/generators.js';
-import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.js';
-import { withHypothesesAsRanges } from '../../../model/simulation/setup/hypotheses.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { freeParameters, HORIZONS, seedAt, withCornerParameters } from './corners.js';
-import { itemAt, type Positions, type TestCaseSource } from './source.js';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { type InstanceGenerator, record, type Sizes, sample } from '../../../model/problems/generators.ts';
+import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.ts';
+import { withHypothesesAsRanges } from '../../../model/simulation/setup/hypotheses.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { freeParameters, HORIZONS, seedAt, withCornerParameters } from './corners.ts';
+import { itemAt, type Positions, type TestCaseSource } from './source.ts';
 
 /** A computation makes several runs, so its horizons are shorter than those of a method. */
 const SAMPLED_HORIZONS = [64, 256, 1024];

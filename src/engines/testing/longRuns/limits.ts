@@ -7,13 +7,13 @@
  * 128 and 512 are the depths of these test cases.
  */
 
-import { userName } from '../../../language/ir/symbols.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import type { Scenario } from '../../../model/problems/scenario.js';
-import type { NumericRange } from '../../../model/simulation/cases/rangePositions.js';
-import { isOfFamily } from '../../../model/simulation/setup/hypotheses.js';
-import { writtenText } from '../../../model/simulation/text/describe.js';
+import { userName } from '../../../language/ir/symbols.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import type { Scenario } from '../../../model/problems/scenario.ts';
+import type { NumericRange } from '../../../model/simulation/cases/rangePositions.ts';
+import { isOfFamily } from '../../../model/simulation/setup/hypotheses.ts';
+import { writtenText } from '../../../model/simulation/text/describe.ts';
 
 /** The weights of the scales. Other stages search the dimension and rare spikes too. */
 const SCALES = { components: 0.7, 'inverse spectral gap': 1, dimension: 0.3, rarity: 0.5 };

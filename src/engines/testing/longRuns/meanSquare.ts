@@ -8,23 +8,23 @@
  * can confirm an excess, so the search starts at the minimizer, where a wrong noise term shows in the typical run.
  */
 
-import { abortingAfter, countWork, WORK_PER_TEST_CASE, workLeft } from '../../../common/work.js';
-import { averagedIn, type Claim } from '../../../model/definitions/claim.js';
-import { requirement } from '../../../model/problems/assumption.js';
-import { ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import { comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { claimedHorizons } from '../../../model/simulation/setup/hypotheses.js';
-import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { drawOne } from '../../../numerics/draws.js';
-import { pow } from '../../../numerics/pow.js';
-import { stream } from '../../../numerics/random.js';
-import { linearMethod } from '../../identification/linearMethod.js';
-import { attemptFarOut } from '../proposals/attempt.js';
-import { Corners } from './corners.js';
-import { itemAt, movePositions, type Positions, positionsArbitrary } from './source.js';
-import type { RaceOptions } from './successiveHalving.js';
+import { abortingAfter, countWork, WORK_PER_TEST_CASE, workLeft } from '../../../common/work.ts';
+import { averagedIn, type Claim } from '../../../model/definitions/claim.ts';
+import { requirement } from '../../../model/problems/assumption.ts';
+import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import { comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { claimedHorizons } from '../../../model/simulation/setup/hypotheses.ts';
+import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { drawOne } from '../../../numerics/draws.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { stream } from '../../../numerics/random.ts';
+import { linearMethod } from '../../identification/linearMethod.ts';
+import { attemptFarOut } from '../proposals/attempt.ts';
+import { Corners } from './corners.ts';
+import { itemAt, movePositions, type Positions, positionsArbitrary } from './source.ts';
+import type { RaceOptions } from './successiveHalving.ts';
 
 const HORIZONS = [16, 64, 256];
 const SIZES = [1, 2, 2, 4];
@@ -71,13 +71,16 @@ class MeanSquareSearch {
   private readonly excess: typeof EXCESS.ofRule;
   private readonly shortest: number;
   private readonly longest: number;
+  private readonly underTest: TheoremUnderTest;
+  private readonly claim: Claim;
+  private readonly corners: Corners;
+  private readonly options: RaceOptions;
 
-  constructor(
-    private readonly underTest: TheoremUnderTest,
-    private readonly claim: Claim,
-    private readonly corners: Corners,
-    private readonly options: RaceOptions,
-  ) {
+  constructor(underTest: TheoremUnderTest, claim: Claim, corners: Corners, options: RaceOptions) {
+    this.underTest = underTest;
+    this.claim = claim;
+    this.corners = corners;
+    this.options = options;
     const { theorem } = underTest;
     this.isCode = theorem.method!.external !== undefined;
     this.withMoments = this.isCode

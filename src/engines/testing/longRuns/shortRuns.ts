@@ -7,19 +7,19 @@
  * which a few sampled runs never see.
  */
 
-import { abortingAfter, countWork, mapWithinBudget, WORK_PER_TEST_CASE, workLeft } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { type ComparisonMode, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { drawOne } from '../../../numerics/draws.js';
-import { stream } from '../../../numerics/random.js';
-import { attemptFarOut } from '../proposals/attempt.js';
-import { Corners } from './corners.js';
-import type { Approach } from './limits.js';
-import { movePositions, type Positions, positionsArbitrary } from './source.js';
-import type { RaceOptions } from './successiveHalving.js';
+import { abortingAfter, countWork, mapWithinBudget, WORK_PER_TEST_CASE, workLeft } from '../../../common/work.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { type ComparisonMode, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { drawOne } from '../../../numerics/draws.ts';
+import { stream } from '../../../numerics/random.ts';
+import { attemptFarOut } from '../proposals/attempt.ts';
+import { Corners } from './corners.ts';
+import type { Approach } from './limits.ts';
+import { movePositions, type Positions, positionsArbitrary } from './source.ts';
+import type { RaceOptions } from './successiveHalving.ts';
 
 /** All sample paths of this many iterations can be enumerated. */
 const STEPS = { ordinary: 4, nearLimit: 2 };

@@ -5,22 +5,22 @@
  */
 
 import type * as fc from 'fast-check';
-import { append } from '../../../common/arrays.js';
-import { countWork, WORK_PER_SECOND, workDone, workLeft } from '../../../common/work.js';
-import { type Claim, isQualitativeLimit } from '../../../model/definitions/claim.js';
-import type { Effort } from '../../../model/simulation/effort.js';
-import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.js';
-import { claimedHorizons } from '../../../model/simulation/setup/hypotheses.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { drawMany } from '../../../numerics/draws.js';
-import { pow } from '../../../numerics/pow.js';
-import { hash, type Stream, stream } from '../../../numerics/random.js';
-import { attemptFarOut } from '../proposals/attempt.js';
-import { confirming } from '../verdict/budget.js';
-import { lengthenedCases } from './computations.js';
-import { Corners } from './corners.js';
-import type { Limit } from './limits.js';
+import { append } from '../../../common/arrays.ts';
+import { countWork, WORK_PER_SECOND, workDone, workLeft } from '../../../common/work.ts';
+import { type Claim, isQualitativeLimit } from '../../../model/definitions/claim.ts';
+import type { Effort } from '../../../model/simulation/effort.ts';
+import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.ts';
+import { claimedHorizons } from '../../../model/simulation/setup/hypotheses.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { drawMany } from '../../../numerics/draws.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { hash, type Stream, stream } from '../../../numerics/random.ts';
+import { attemptFarOut } from '../proposals/attempt.ts';
+import { confirming } from '../verdict/budget.ts';
+import { lengthenedCases } from './computations.ts';
+import { Corners } from './corners.ts';
+import type { Limit } from './limits.ts';
 import {
   itemAt,
   MUTATION_RATE,
@@ -28,8 +28,8 @@ import {
   type Positions,
   positionsArbitrary,
   type TestCaseSource,
-} from './source.js';
-import { laterRatio, meanRatio, Screen, type Trial } from './trial.js';
+} from './source.ts';
+import { laterRatio, meanRatio, Screen, type Trial } from './trial.ts';
 
 /** The fractions of the work for independent draws and for the neighbors of the best ones. Longer runs get the rest. */
 const FRACTIONS = { draws: 0.25, neighbors: 0.35 };
@@ -179,16 +179,24 @@ class Race {
   private batch: Positions[] = [];
   /** The count of work at the start, plus the work on suspects. */
   private origin = workDone();
+  private readonly source: TestCaseSource;
+  private readonly options: RaceOptions;
+  private readonly work: number;
+  /** The claims that still need suspects. Successive races share this set. */
+  private readonly openClaims;
 
   constructor(
     underTest: TheoremUnderTest,
     claims: readonly Claim[],
-    private readonly source: TestCaseSource,
-    private readonly options: RaceOptions,
-    private readonly work: number,
-    /** The claims that still need suspects. Successive races share this set. */
-    private readonly openClaims = new Set(claims.keys()),
+    source: TestCaseSource,
+    options: RaceOptions,
+    work: number,
+    openClaims = new Set(claims.keys()),
   ) {
+    this.source = source;
+    this.options = options;
+    this.work = work;
+    this.openClaims = openClaims;
     const seed = hash(options.seed, 'long runs', underTest.seedName);
     const [shortest, longest] = claimedHorizons(underTest.theorem);
     this.screen = new Screen(underTest, claims, seed);

@@ -1,20 +1,20 @@
 /** Screens a test case with a few runs in float64. This decides nothing, but selects what is worth a test. */
-import { abortingAfter, workDone } from '../../../common/work.js';
-import { compile } from '../../../language/ir/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Method } from '../../../model/definitions/method.js';
-import { ruledOut } from '../../../model/simulation/cases/userTestCase.js';
-import { type Comparer, comparer } from '../../../model/simulation/compare/compare.js';
-import { type Observed, prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { rowScopes } from '../../../model/simulation/run/rowScope.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { UNDERFLOW } from '../../../model/simulation/tolerances.js';
-import { seededStreams, watchedStreams } from '../../../numerics/random.js';
-import { moments } from '../../../numerics/sampleMoments.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { attemptFarOut } from '../proposals/attempt.js';
+import { abortingAfter, workDone } from '../../../common/work.ts';
+import { compile } from '../../../language/ir/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Method } from '../../../model/definitions/method.ts';
+import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
+import { type Comparer, comparer } from '../../../model/simulation/compare/compare.ts';
+import { type Observed, prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { rowScopes } from '../../../model/simulation/run/rowScope.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { UNDERFLOW } from '../../../model/simulation/tolerances.ts';
+import { seededStreams, watchedStreams } from '../../../numerics/random.ts';
+import { moments } from '../../../numerics/sampleMoments.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { attemptFarOut } from '../proposals/attempt.ts';
 
 /** The fractions of the horizon at which a run is measured. Averaging the later ones takes the place of many runs. */
 const CHECKPOINTS = [1 / 4, 1, 4, 9, 10, 11, 12, 13, 14, 15, 16].map((i) => i / 16);
@@ -67,12 +67,12 @@ export class Screen {
   private readonly comparers: readonly Comparer[];
   private runCount = 0;
   private workers?: number;
+  private readonly claims: readonly Claim[];
+  private readonly seed: number;
 
-  constructor(
-    underTest: TheoremUnderTest,
-    private readonly claims: readonly Claim[],
-    private readonly seed: number,
-  ) {
+  constructor(underTest: TheoremUnderTest, claims: readonly Claim[], seed: number) {
+    this.claims = claims;
+    this.seed = seed;
     const { theorem, id } = underTest;
     const method = theorem.method && this.countingWorkers(theorem.method);
     this.underTest = { ...underTest, theorem: { ...theorem, method } };

@@ -6,14 +6,14 @@
  * iterate has become exactly 0 long before, and stays there. With 60 digits, the exponents have no such limit.
  */
 
-import { abortingAfter, WORK_PER_SECOND, withExtraBudget } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { type ComparisonRecord, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
-import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
-import { auditDecision, type Decision, decide } from '../confirm/confirm.js';
-import { attemptFarOut } from '../proposals/attempt.js';
-import { confirming } from '../verdict/budget.js';
+import { abortingAfter, WORK_PER_SECOND, withExtraBudget } from '../../../common/work.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { type ComparisonRecord, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.ts';
+import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { auditDecision, type Decision, decide } from '../confirm/confirm.ts';
+import { attemptFarOut } from '../proposals/attempt.ts';
+import { confirming } from '../verdict/budget.ts';
 
 /** The number of test cases that are examined in float64, of which one is repeated. */
 const CANDIDATES = 8;

@@ -8,9 +8,9 @@ import {
   RecursionDepthError,
   ScenarioError,
   UnsupportedError,
-} from '../../../common/errors.js';
-import { AttemptsExhausted } from '../../../model/simulation/cases/generateTestCase.js';
-import { overflowCount } from '../../../numerics/overflow.js';
+} from '../../../common/errors.ts';
+import { AttemptsExhausted } from '../../../model/simulation/cases/generateTestCase.ts';
+import { overflowCount } from '../../../numerics/overflow.ts';
 
 const SKIPPED_ERRORS = [
   UnsupportedError,

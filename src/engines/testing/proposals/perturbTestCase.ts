@@ -4,21 +4,21 @@
  * A theorem about data has its `own` instance instead of scenario instances.
  */
 
-import { compile } from '../../../language/ir/formula.js';
-import type { ParameterRule } from '../../../model/definitions/theorem.js';
-import { AXES } from '../../../model/problems/assumption.js';
-import { edgeCaseNear } from '../../../model/problems/edgeCases.js';
-import { admissible } from '../../../model/simulation/cases/admissibility.js';
-import { meetEquations } from '../../../model/simulation/cases/meetEquations.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { scenarioNamed } from '../../../model/simulation/setup/registry.js';
-import { constantsOf } from '../../../model/simulation/setup/symbolValues.js';
-import type { ComposedInstance, NamedInstance, TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Stream } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { attempt } from './attempt.js';
+import { compile } from '../../../language/ir/formula.ts';
+import type { ParameterRule } from '../../../model/definitions/theorem.ts';
+import { AXES } from '../../../model/problems/assumption.ts';
+import { edgeCaseNear } from '../../../model/problems/edgeCases.ts';
+import { admissible } from '../../../model/simulation/cases/admissibility.ts';
+import { meetEquations } from '../../../model/simulation/cases/meetEquations.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { scenarioNamed } from '../../../model/simulation/setup/registry.ts';
+import { constantsOf } from '../../../model/simulation/setup/symbolValues.ts';
+import type { ComposedInstance, NamedInstance, TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { attempt } from './attempt.ts';
 
 /** Returns an admissible test case near another, or undefined if the perturbation violates a hypothesis. */
 export function perturbTestCase(

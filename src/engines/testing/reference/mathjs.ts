@@ -1,8 +1,8 @@
 /** Loads mathjs, which takes as long as starting the whole program, when it is first needed. */
 
 import type { BigNumber, MathJsInstance } from 'mathjs';
-import { UnsupportedError } from '../../../common/errors.js';
-import { pow } from '../../../numerics/pow.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { pow } from '../../../numerics/pow.ts';
 
 /** A number, a vector, or a matrix as a list of rows. */
 export type Value = BigNumber | Value[];

@@ -5,22 +5,22 @@
  */
 
 import type { BigNumber } from 'mathjs';
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Expr, Reference } from '../../../language/ir/nodes.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Precision } from '../../../model/simulation/arithmetics.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { interpretField } from '../../../model/simulation/setup/interpret.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { claimText } from '../../../model/simulation/text/describe.js';
-import { REFERENCE_AGREEMENT } from '../../../model/simulation/tolerances.js';
-import { FLOAT_DIGITS, type Violation } from '../verdict/claimResult.js';
-import type { Counterexample } from '../verdict/verdict.js';
-import { outOfReach, ReferenceEvaluator } from './evaluator.js';
-import { loadMathjs, type Value } from './mathjs.js';
-import { ReferenceRun } from './run.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Expr, Reference } from '../../../language/ir/nodes.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Precision } from '../../../model/simulation/arithmetics.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { interpretField } from '../../../model/simulation/setup/interpret.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { claimText } from '../../../model/simulation/text/describe.ts';
+import { REFERENCE_AGREEMENT } from '../../../model/simulation/tolerances.ts';
+import { FLOAT_DIGITS, type Violation } from '../verdict/claimResult.ts';
+import type { Counterexample } from '../verdict/verdict.ts';
+import { outOfReach, ReferenceEvaluator } from './evaluator.ts';
+import { loadMathjs, type Value } from './mathjs.ts';
+import { ReferenceRun } from './run.ts';
 
 /** @throws Error if the reference disagrees with the engine, which is a bug in boundlab. */
 export function recompute(

@@ -4,19 +4,19 @@
  */
 
 import type { BigNumber, MathJsInstance } from 'mathjs';
-import { UnsupportedError } from '../../../common/errors.js';
-import { COUNTER } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Reference, Statement, UpdateRule, Variable } from '../../../language/ir/nodes.js';
-import { explicitStep } from '../../../language/ir/rewrites.js';
-import { parameterKey } from '../../../language/ir/symbols.js';
-import { allStatements, expressionsOf, isInitial } from '../../../language/ir/traverse.js';
-import type { CheckedFormulas } from '../../../model/definitions/theorem.js';
-import type { Problem } from '../../../model/problems/problem.js';
-import { countOf } from '../../../model/simulation/compile/method.js';
-import type { Interpretation } from '../../../model/simulation/setup/interpret.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { type Environment, outOfReach, ReferenceEvaluator, range } from './evaluator.js';
-import type { Value } from './mathjs.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { COUNTER } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Reference, Statement, UpdateRule, Variable } from '../../../language/ir/nodes.ts';
+import { explicitStep } from '../../../language/ir/rewrites.ts';
+import { parameterKey } from '../../../language/ir/symbols.ts';
+import { allStatements, expressionsOf, isInitial } from '../../../language/ir/traverse.ts';
+import type { CheckedFormulas } from '../../../model/definitions/theorem.ts';
+import type { Problem } from '../../../model/problems/problem.ts';
+import { countOf } from '../../../model/simulation/compile/method.ts';
+import type { Interpretation } from '../../../model/simulation/setup/interpret.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { type Environment, outOfReach, ReferenceEvaluator, range } from './evaluator.ts';
+import type { Value } from './mathjs.ts';
 
 /**
  * What the reference shares with the engine: the problem, its oracles, and the values of the constants and parameters.
@@ -33,13 +33,16 @@ export class ReferenceRun implements Environment {
   private readonly values = new Map<string, Value[]>();
   private readonly expressions: Expr[];
   private iterations = 0;
+  private readonly math: MathJsInstance;
+  private readonly rule: UpdateRule;
+  private readonly formulas: CheckedFormulas;
+  private readonly inputs: RunInputs;
 
-  constructor(
-    private readonly math: MathJsInstance,
-    private readonly rule: UpdateRule,
-    private readonly formulas: CheckedFormulas,
-    private readonly inputs: RunInputs,
-  ) {
+  constructor(math: MathJsInstance, rule: UpdateRule, formulas: CheckedFormulas, inputs: RunInputs) {
+    this.math = math;
+    this.rule = rule;
+    this.formulas = formulas;
+    this.inputs = inputs;
     this.evaluator = new ReferenceEvaluator(math, this);
     this.expressions = allStatements(rule.statements).flatMap(expressionsOf);
     this.execute(rule.statements.filter(isInitial), 0);

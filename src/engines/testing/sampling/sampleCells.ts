@@ -26,36 +26,36 @@
  * 0.1.
  */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { DefinitionError } from '../../../common/errors.js';
-import { literal } from '../../../language/ir/build.js';
-import { compile, freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { type Claim, hasSamplingBound, needsExactMeans } from '../../../model/definitions/claim.js';
-import type { Measurements } from '../../../model/definitions/theorem.js';
-import { generalizationGap } from '../../../model/library/measures/generalization.js';
-import { roughField } from '../../../model/simulation/arithmetics.js';
-import { type Comparer, type Comparison, comparer } from '../../../model/simulation/compare/compare.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { DefinitionError } from '../../../common/errors.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { compile, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { type Claim, hasSamplingBound, needsExactMeans } from '../../../model/definitions/claim.ts';
+import type { Measurements } from '../../../model/definitions/theorem.ts';
+import { generalizationGap } from '../../../model/library/measures/generalization.ts';
+import { roughField } from '../../../model/simulation/arithmetics.ts';
+import { type Comparer, type Comparison, comparer } from '../../../model/simulation/compare/compare.ts';
 import {
   dependsOnRun,
   type leastOf,
   randomPartError,
   rowIndices,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import type { Ensemble } from '../../../model/simulation/run/ensemble.js';
-import { rowScope, rowScopes } from '../../../model/simulation/run/rowScope.js';
-import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { MARGIN_EQUALITY } from '../../../model/simulation/samplingSchedule.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { measuredSymbols } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { MEAN_ROUNDINGS } from '../../../model/simulation/tolerances.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { instanceScale } from '../dimensions/instanceScale.js';
-import { rangeOf, type SamplingBound } from '../statistics/claim.js';
-import { Tally } from '../statistics/indicators.js';
-import { SampledMean } from '../statistics/sampledMean.js';
-import { evaluateSamplingBound, hasKnownSign, type MeanQuantifier, rangeRounder } from './sampledRange.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import type { Ensemble } from '../../../model/simulation/run/ensemble.ts';
+import { rowScope, rowScopes } from '../../../model/simulation/run/rowScope.ts';
+import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { MARGIN_EQUALITY } from '../../../model/simulation/samplingSchedule.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { measuredSymbols } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { MEAN_ROUNDINGS } from '../../../model/simulation/tolerances.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { instanceScale } from '../dimensions/instanceScale.ts';
+import { rangeOf, type SamplingBound } from '../statistics/claim.ts';
+import { Tally } from '../statistics/indicators.ts';
+import { SampledMean } from '../statistics/sampledMean.ts';
+import { evaluateSamplingBound, hasKnownSign, type MeanQuantifier, rangeRounder } from './sampledRange.ts';
 
 /** The sample of one row of one test case. */
 export interface Cell {

@@ -15,25 +15,25 @@
  * if that many are predicted to suffice. The budget of work may end it earlier.
  */
 
-import { append, maxOf } from '../../../common/arrays.js';
-import { abortingAfter, noteCutShort, workLeft } from '../../../common/work.js';
-import { averagedIn, type Claim } from '../../../model/definitions/claim.js';
-import { comparer } from '../../../model/simulation/compare/compare.js';
-import { rowScope } from '../../../model/simulation/run/rowScope.js';
-import { isRandomProblem, type LabeledTestCase, type TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { looks, MIN_RUNS, RHO, TESTS_PER_CLAIM, Z_LIMIT } from '../../../model/simulation/samplingSchedule.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { normalCdf } from '../../../numerics/normal.js';
-import { moments } from '../../../numerics/sampleMoments.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { instanceScale } from '../dimensions/instanceScale.js';
-import { Tally } from '../statistics/indicators.js';
-import { SampledMean } from '../statistics/sampledMean.js';
-import { type TestLevels, type TestOutcome, testCells } from '../statistics/sequentialTest.js';
-import { confirmationLimit, limitOfTestCase } from '../verdict/budget.js';
-import { type ClaimResult, OUT_OF_WORK, type ScenarioTally, tallyFor } from '../verdict/claimResult.js';
-import { confirmViolation } from './confirmSampled.js';
-import { type Cell, createCells, ROUNDING, sampleUpTo } from './sampleCells.js';
+import { append, maxOf } from '../../../common/arrays.ts';
+import { abortingAfter, noteCutShort, workLeft } from '../../../common/work.ts';
+import { averagedIn, type Claim } from '../../../model/definitions/claim.ts';
+import { comparer } from '../../../model/simulation/compare/compare.ts';
+import { rowScope } from '../../../model/simulation/run/rowScope.ts';
+import { isRandomProblem, type LabeledTestCase, type TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { looks, MIN_RUNS, RHO, TESTS_PER_CLAIM, Z_LIMIT } from '../../../model/simulation/samplingSchedule.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { normalCdf } from '../../../numerics/normal.ts';
+import { moments } from '../../../numerics/sampleMoments.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { instanceScale } from '../dimensions/instanceScale.ts';
+import { Tally } from '../statistics/indicators.ts';
+import { SampledMean } from '../statistics/sampledMean.ts';
+import { type TestLevels, type TestOutcome, testCells } from '../statistics/sequentialTest.ts';
+import { confirmationLimit, limitOfTestCase } from '../verdict/budget.ts';
+import { type ClaimResult, OUT_OF_WORK, type ScenarioTally, tallyFor } from '../verdict/claimResult.ts';
+import { confirmViolation } from './confirmSampled.ts';
+import { type Cell, createCells, ROUNDING, sampleUpTo } from './sampleCells.ts';
 
 /** For a test case that the search has selected, the resolution is multiplied by this factor. */
 const FINE_RESOLUTION_FACTOR = 0.2;

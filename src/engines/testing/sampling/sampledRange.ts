@@ -1,15 +1,15 @@
 /** Determines the range and the moments of a sampled quantity, and handles the values that leave that range. */
 
-import { DefinitionError, MissingSamplingBound } from '../../../common/errors.js';
-import { literal } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { type Claim, everyRun, hasSamplingBound } from '../../../model/definitions/claim.js';
-import { comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
-import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { FLOAT_SLACK } from '../../../model/simulation/tolerances.js';
-import { repeatRandomRun } from '../confirm/confirm.js';
-import { type MeanClaim, rangeOf, type SamplingBound } from '../statistics/claim.js';
-import { isNeverNegative } from './sampledSign.js';
+import { DefinitionError, MissingSamplingBound } from '../../../common/errors.ts';
+import { literal } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { type Claim, everyRun, hasSamplingBound } from '../../../model/definitions/claim.ts';
+import { comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.ts';
+import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { FLOAT_SLACK } from '../../../model/simulation/tolerances.ts';
+import { repeatRandomRun } from '../confirm/confirm.ts';
+import { type MeanClaim, rangeOf, type SamplingBound } from '../statistics/claim.ts';
+import { isNeverNegative } from './sampledSign.ts';
 
 export type MeanQuantifier = Extract<Claim['quantifier'], { kind: 'in-expectation' }>;
 

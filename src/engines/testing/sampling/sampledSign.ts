@@ -3,12 +3,12 @@
  * value can outweigh all that were drawn.
  */
 
-import { COUNTER } from '../../../language/ir/build.js';
-import { unfold } from '../../../language/ir/formula.js';
-import { type Interval, intervalOf, NON_NEGATIVE, REALS } from '../../../language/ir/intervals.js';
-import type { Expr, ExprOf, OracleFunction, Reference, Variable } from '../../../language/ir/nodes.js';
-import { isApply, isEvent, isOptimal, isQuery, isSame } from '../../../language/ir/traverse.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
+import { COUNTER } from '../../../language/ir/build.ts';
+import { unfold } from '../../../language/ir/formula.ts';
+import { type Interval, intervalOf, NON_NEGATIVE, REALS } from '../../../language/ir/intervals.ts';
+import type { Expr, ExprOf, OracleFunction, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { isApply, isEvent, isOptimal, isQuery, isSame } from '../../../language/ir/traverse.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
 
 const NON_NEGATIVE_FUNCTIONS = [
   'square',
@@ -41,11 +41,15 @@ export function isNeverNegative(
  * Interval arithmetic that looks into definitions and distributions. The range of an array contains all its entries.
  */
 class Ranges {
-  constructor(
-    private readonly constants: Readonly<Record<string, unknown>>,
-    private readonly theorem: Theorem,
-    private readonly known: ReadonlyMap<Variable, Interval>,
-  ) {}
+  private readonly constants: Readonly<Record<string, unknown>>;
+  private readonly theorem: Theorem;
+  private readonly known: ReadonlyMap<Variable, Interval>;
+
+  constructor(constants: Readonly<Record<string, unknown>>, theorem: Theorem, known: ReadonlyMap<Variable, Interval>) {
+    this.constants = constants;
+    this.theorem = theorem;
+    this.known = known;
+  }
 
   of = (expr: Expr): Interval => intervalOf(expr, new Map(), (part) => this.ofPart(part));
 

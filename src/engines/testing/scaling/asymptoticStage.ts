@@ -4,23 +4,23 @@
  * is one combination of scenarios whose problems can be scaled (`space.ts`).
  */
 
-import { isOutOfWork, noteCutShort } from '../../../common/work.js';
-import { UnitError } from '../../../language/check/units.js';
-import { freeSymbols } from '../../../language/ir/formula.js';
-import type { AsymptoticClaim } from '../../../model/definitions/claim.js';
-import type { Scale } from '../../../model/problems/scenario.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { checkDimensions } from '../dimensions/units.js';
-import { attempt } from '../proposals/attempt.js';
-import { OUT_OF_WORK, type Violation } from '../verdict/claimResult.js';
-import type { OrderProfile, OrderResult } from '../verdict/verdict.js';
-import { confirmExcess } from './confirmExcess.js';
-import { BOX_LEVELS, type Measurement, type Profile } from './profiles.js';
-import { ScaleSearch, withExplicitConstant } from './scaleSearch.js';
-import { HORIZON } from './space.js';
-import { growthFactors, sizeAt } from './trend.js';
+import { isOutOfWork, noteCutShort } from '../../../common/work.ts';
+import { UnitError } from '../../../language/check/units.ts';
+import { freeSymbols } from '../../../language/ir/formula.ts';
+import type { AsymptoticClaim } from '../../../model/definitions/claim.ts';
+import type { Scale } from '../../../model/problems/scenario.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { checkDimensions } from '../dimensions/units.ts';
+import { attempt } from '../proposals/attempt.ts';
+import { OUT_OF_WORK, type Violation } from '../verdict/claimResult.ts';
+import type { OrderProfile, OrderResult } from '../verdict/verdict.ts';
+import { confirmExcess } from './confirmExcess.ts';
+import { BOX_LEVELS, type Measurement, type Profile } from './profiles.ts';
+import { ScaleSearch, withExplicitConstant } from './scaleSearch.ts';
+import { HORIZON } from './space.ts';
+import { growthFactors, sizeAt } from './trend.ts';
 
 export interface AsymptoticOptions {
   /** The largest constant that the claim may hide. A larger ratio is then a counterexample. */
@@ -50,12 +50,14 @@ export function testAsymptoticClaim(
 
 class AsymptoticTest {
   private readonly search: ScaleSearch;
+  private readonly runner: TestRunner;
+  private readonly claim: AsymptoticClaim;
+  private readonly options: AsymptoticOptions;
 
-  constructor(
-    private readonly runner: TestRunner,
-    private readonly claim: AsymptoticClaim,
-    private readonly options: AsymptoticOptions,
-  ) {
+  constructor(runner: TestRunner, claim: AsymptoticClaim, options: AsymptoticOptions) {
+    this.runner = runner;
+    this.claim = claim;
+    this.options = options;
     this.search = new ScaleSearch(runner, claim, {
       named: this.hasMatchingUnits() ? undefined : new Set(freeSymbols(claim.claim.right)),
       hidesLogarithms: claim.notation === 'Õ',

@@ -7,29 +7,29 @@
  * method with one short vector.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { formatCount, formatNumber } from '../../../common/layout.js';
-import { isOutOfWork } from '../../../common/work.js';
-import { summands } from '../../../language/ir/traverse.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { MAX_TESTS } from '../../../model/simulation/samplingSchedule.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Decision } from '../confirm/confirm.js';
-import { followUpLimit } from '../verdict/budget.js';
-import type { Violation } from '../verdict/claimResult.js';
-import type { ClaimSearchResult } from '../verdict/searchResult.js';
-import type { TestedSizes } from '../verdict/verdict.js';
-import { confirmExcess } from './confirmExcess.js';
-import type { Direction } from './coordinates.js';
-import { largestNumber } from './largestNumber.js';
-import type { LevelBudget, Measurement, Profile } from './profiles.js';
-import { LAST_LEVEL, ScaleSearch } from './scaleSearch.js';
-import { HORIZON, type Point } from './space.js';
-import { sizeAt } from './trend.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { formatCount, formatNumber } from '../../../common/layout.ts';
+import { isOutOfWork } from '../../../common/work.ts';
+import { summands } from '../../../language/ir/traverse.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { MAX_TESTS } from '../../../model/simulation/samplingSchedule.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Decision } from '../confirm/confirm.ts';
+import { followUpLimit } from '../verdict/budget.ts';
+import type { Violation } from '../verdict/claimResult.ts';
+import type { ClaimSearchResult } from '../verdict/searchResult.ts';
+import type { TestedSizes } from '../verdict/verdict.ts';
+import { confirmExcess } from './confirmExcess.ts';
+import type { Direction } from './coordinates.ts';
+import { largestNumber } from './largestNumber.ts';
+import type { LevelBudget, Measurement, Profile } from './profiles.ts';
+import { LAST_LEVEL, ScaleSearch } from './scaleSearch.ts';
+import { HORIZON, type Point } from './space.ts';
+import { sizeAt } from './trend.ts';
 
 export interface FarSearchResult extends Omit<ClaimSearchResult, 'claim'> {
   readonly evaluations: number;
@@ -103,12 +103,12 @@ class ExplicitBoundTest {
   private confirmations = 0;
   private violation?: Violation;
   private whyUndecided?: string;
+  private readonly claim: Claim;
+  private readonly confirm?: (testCase: TestCase) => Decision;
 
-  constructor(
-    runner: TestRunner,
-    private readonly claim: Claim,
-    private readonly confirm?: (testCase: TestCase) => Decision,
-  ) {
+  constructor(runner: TestRunner, claim: Claim, confirm?: (testCase: TestCase) => Decision) {
+    this.claim = claim;
+    this.confirm = confirm;
     this.isOfRareEvents = claim.quantifier.kind === 'with-probability';
     this.isSolver = runner.underTest.theorem.method?.external !== undefined;
     const budget = this.isOfRareEvents ? { ...BUDGET, work: RARE_WORK } : BUDGET;

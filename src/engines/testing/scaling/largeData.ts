@@ -6,23 +6,23 @@
  * a piecewise geometric sequence that a local search tunes. A test case that gives no comparison, as after an overflow,
  * is skipped and counted.
  */
-import { maxOf } from '../../../common/arrays.js';
-import { abortingAfter, isOutOfWork, workDone } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { GeneratorForm } from '../../../model/problems/generators.js';
-import { SEGMENT_FIELDS, segmentSequence } from '../../../model/problems/segments.js';
-import { chooseParameters } from '../../../model/simulation/cases/generateTestCase.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import type { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../../numerics/pow.js';
-import { hash, type Stream, seededStreams, stream } from '../../../numerics/random.js';
-import { attempt } from '../proposals/attempt.js';
-import { ascend } from '../search/ascent.js';
-import { PILOT_SAMPLE } from '../search/candidateFilter.js';
-import { SearchObjective } from '../search/searchObjective.js';
-import type { FarSearchResult } from './explicitBound.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { abortingAfter, isOutOfWork, workDone } from '../../../common/work.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { GeneratorForm } from '../../../model/problems/generators.ts';
+import { SEGMENT_FIELDS, segmentSequence } from '../../../model/problems/segments.ts';
+import { chooseParameters } from '../../../model/simulation/cases/generateTestCase.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import type { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { hash, type Stream, seededStreams, stream } from '../../../numerics/random.ts';
+import { attempt } from '../proposals/attempt.ts';
+import { ascend } from '../search/ascent.ts';
+import { PILOT_SAMPLE } from '../search/candidateFilter.ts';
+import { SearchObjective } from '../search/searchObjective.ts';
+import type { FarSearchResult } from './explicitBound.ts';
 
 type RecordForm = Extract<GeneratorForm, { kind: 'record' }>;
 /** Describes a piecewise geometric sequence at every size: each of its fields is the size to this power. */
@@ -98,13 +98,16 @@ class LargeDataSearch {
   private skipped = 0;
   private maxRatio?: number;
   private bestSegments: SegmentExponents = Object.fromEntries(Object.keys(SEGMENT_FIELDS).map((name) => [name, 0]));
+  private readonly runner: TestRunner;
+  private readonly claim: Claim;
+  private readonly form: RecordForm;
+  private readonly hypotheses: RecordForm['sizes'];
 
-  constructor(
-    private readonly runner: TestRunner,
-    private readonly claim: Claim,
-    private readonly form: RecordForm,
-    private readonly hypotheses: RecordForm['sizes'],
-  ) {
+  constructor(runner: TestRunner, claim: Claim, form: RecordForm, hypotheses: RecordForm['sizes']) {
+    this.runner = runner;
+    this.claim = claim;
+    this.form = form;
+    this.hypotheses = hypotheses;
     this.underTest = runner.underTest;
     this.testRanges = integerRanges(form);
     this.growing = Object.keys(hypotheses).filter((name) => hypotheses[name][1] > this.testRanges[name][1]);

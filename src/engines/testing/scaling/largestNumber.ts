@@ -1,12 +1,12 @@
 /** Finds the most extreme number in a theorem. Runs must be much longer than this number to show an asymptotic rate. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { literal } from '../../../language/ir/build.js';
-import { evaluate } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { scalarOperation } from '../../../language/ir/scalarOperations.js';
-import { allStatements, expressionsOf, isApply, subexpressions, summands } from '../../../language/ir/traverse.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { evaluate } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { scalarOperation } from '../../../language/ir/scalarOperations.ts';
+import { allStatements, expressionsOf, isApply, subexpressions, summands } from '../../../language/ir/traverse.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
 
 /**
  * Returns the largest of c, 1/c and 1/|1 - c| for the constants c in the method, the parameters and the claims. A step

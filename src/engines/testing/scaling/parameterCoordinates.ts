@@ -6,14 +6,14 @@
  * `coordinate(key, [a, b])` has the range [4^(a*level), 4^(b*level)], and `LEVEL_STEP` is log(4).
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { numeralValue } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { ParameterRule } from '../../../model/definitions/theorem.js';
-import type { ParameterChoices } from '../../../model/simulation/cases/generateTestCase.js';
-import { type NumericRange, valueAt } from '../../../model/simulation/cases/rangePositions.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { type Coordinate, coordinate, LEVEL_STEP } from './coordinates.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { numeralValue } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { ParameterRule } from '../../../model/definitions/theorem.ts';
+import type { ParameterChoices } from '../../../model/simulation/cases/generateTestCase.ts';
+import { type NumericRange, valueAt } from '../../../model/simulation/cases/rangePositions.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { type Coordinate, coordinate, LEVEL_STEP } from './coordinates.ts';
 
 /** The logarithm of each coordinate, by its key. */
 type Logs = Readonly<Record<string, number>>;

@@ -6,14 +6,14 @@
  * drives one coordinate to infinity or to 0. Its profile has the largest ratio at each level, with that coordinate at
  * the end of its range and all others free. Fixing the others would confuse n + kappa with n*kappa.
  */
-import { append, maxOf } from '../../../common/arrays.js';
-import { abortingAfter, countWork, isOutOfWork, WORK_PER_SECOND, workDone, workLeft } from '../../../common/work.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { type Stream, stream } from '../../../numerics/random.js';
-import { attempt } from '../proposals/attempt.js';
-import type { Coordinate, Direction } from './coordinates.js';
-import type { Ratio, RatioMeter } from './ratio.js';
-import { type Family, HORIZON, type Point, type ScalingSpace } from './space.js';
+import { append, maxOf } from '../../../common/arrays.ts';
+import { abortingAfter, countWork, isOutOfWork, WORK_PER_SECOND, workDone, workLeft } from '../../../common/work.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { type Stream, stream } from '../../../numerics/random.ts';
+import { attempt } from '../proposals/attempt.ts';
+import type { Coordinate, Direction } from './coordinates.ts';
+import type { Ratio, RatioMeter } from './ratio.ts';
+import { type Family, HORIZON, type Point, type ScalingSpace } from './space.ts';
 
 /** The last level that is searched globally. Beyond it, a search only continues the maxima that it has found. */
 export const BOX_LEVELS = 5;
@@ -87,14 +87,13 @@ export class ProfileSearch {
    */
   private explorations = 0;
   private readonly random: Stream;
+  readonly space: ScalingSpace;
+  readonly meter: RatioMeter;
 
   /** @param termCount - The number of terms of the bound that are searched separately. */
-  constructor(
-    readonly space: ScalingSpace,
-    readonly meter: RatioMeter,
-    seed: number,
-    termCount = 1,
-  ) {
+  constructor(space: ScalingSpace, meter: RatioMeter, seed: number, termCount = 1) {
+    this.space = space;
+    this.meter = meter;
     this.random = stream(seed, space.underTest.seedName, 'profiles');
     this.profiles = space.directions.flatMap((direction) => {
       const isOptional = space.families.some(({ coordinates }) =>

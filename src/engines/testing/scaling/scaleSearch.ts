@@ -15,20 +15,20 @@
  * No finite experiment separates an unbounded ratio from a very large one, so growth is only evidence.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { withExtraBudget, workDone, workLeft } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { withOnlyClaim } from '../../../model/simulation/cases/applyMutant.js';
-import { LEVELS } from '../../../model/simulation/effort.js';
-import type { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { claimedHorizons, withHypothesesAsRanges } from '../../../model/simulation/setup/hypotheses.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../../numerics/pow.js';
-import { largestNumber } from './largestNumber.js';
-import { BOX_LEVELS, type LevelBudget, type Profile, ProfileSearch, WORK_PER_ITERATION } from './profiles.js';
-import { type RatioDefinition, RatioMeter } from './ratio.js';
-import { ScalingSpace, type SpaceOptions } from './space.js';
-import { type Trend, trendOf, UNBOUNDED } from './trend.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { withExtraBudget, workDone, workLeft } from '../../../common/work.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { withOnlyClaim } from '../../../model/simulation/cases/applyMutant.ts';
+import { LEVELS } from '../../../model/simulation/effort.ts';
+import type { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { claimedHorizons, withHypothesesAsRanges } from '../../../model/simulation/setup/hypotheses.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { largestNumber } from './largestNumber.ts';
+import { BOX_LEVELS, type LevelBudget, type Profile, ProfileSearch, WORK_PER_ITERATION } from './profiles.ts';
+import { type RatioDefinition, RatioMeter } from './ratio.ts';
+import { ScalingSpace, type SpaceOptions } from './space.ts';
+import { type Trend, trendOf, UNBOUNDED } from './trend.ts';
 
 /** A rising profile is continued up to this level, which is the scale 4^10. */
 export const LAST_LEVEL = 10;
@@ -80,15 +80,17 @@ export class ScaleSearch extends ProfileSearch {
   delayingNumber?: number;
   private reserve: number;
   private isFinished = false;
+  private readonly options: ScaleSearchOptions;
 
   constructor(
     { underTest: original, seed, effort }: TestRunner,
     definition: RatioDefinition,
-    private readonly options: ScaleSearchOptions,
+    options: ScaleSearchOptions,
   ) {
     const underTest = withExplicitConstant(original, definition.claim);
     const space = new ScalingSpace(underTest, { ...options, horizons: claimedHorizons(underTest.theorem) });
     super(space, new RatioMeter(underTest, definition, seed), seed, definition.terms?.length);
+    this.options = options;
     const planned = BOX_EVALUATIONS.length * this.profiles.length * IN_BOX.work * WORK_PER_ITERATION;
     this.scale = Math.min(effort.work / LEVELS.default.work, (BOX_FRACTION * workLeft()) / planned);
     this.reserve = options.reserve ?? 0;

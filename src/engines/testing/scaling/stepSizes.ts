@@ -1,13 +1,13 @@
 /** Measures the step sizes of a method, from which a worst-case function for its schedule is built. */
 
-import type { Measure } from '../../../model/definitions/measure.js';
-import { linear } from '../../../model/problems/functions/linear.js';
-import type { ProblemSetup } from '../../../model/problems/problemSetup.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { seededStreams } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
+import type { Measure } from '../../../model/definitions/measure.ts';
+import { linear } from '../../../model/problems/functions/linear.ts';
+import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { seededStreams } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
 
 /**
  * Returns the lengths of the steps on f(x) = x, or undefined unless all go downhill.

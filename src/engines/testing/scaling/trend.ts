@@ -6,11 +6,11 @@
  * ratio has a band of two standard errors.
  */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Direction } from './coordinates.js';
-import { BOX_LEVELS, type Measurement, type Profile } from './profiles.js';
-import type { Ratio } from './ratio.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Direction } from './coordinates.ts';
+import { BOX_LEVELS, type Measurement, type Profile } from './profiles.ts';
+import type { Ratio } from './ratio.ts';
 
 /** `rising` means that the constant still increases, but does not meet the rules for `grows`. */
 export type Trend = 'flat' | 'rising' | 'grows';

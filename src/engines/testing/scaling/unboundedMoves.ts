@@ -5,15 +5,15 @@
  * values as well as huge ones.
  */
 
-import type { GeneratorForm, InstanceGenerator } from '../../../model/problems/generators.js';
-import { admissible } from '../../../model/simulation/cases/admissibility.js';
-import { chooseParameters } from '../../../model/simulation/cases/generateTestCase.js';
-import type { NumericRange } from '../../../model/simulation/cases/rangePositions.js';
-import { withHypothesesAsRanges } from '../../../model/simulation/setup/hypotheses.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Stream } from '../../../numerics/random.js';
+import type { GeneratorForm, InstanceGenerator } from '../../../model/problems/generators.ts';
+import { admissible } from '../../../model/simulation/cases/admissibility.ts';
+import { chooseParameters } from '../../../model/simulation/cases/generateTestCase.ts';
+import type { NumericRange } from '../../../model/simulation/cases/rangePositions.ts';
+import { withHypothesesAsRanges } from '../../../model/simulation/setup/hypotheses.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Stream } from '../../../numerics/random.ts';
 
 /** An integer parameter may count inner iterations, so the product of all of them is limited. */
 const MAX_COUNT = 1024;

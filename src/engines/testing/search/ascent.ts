@@ -3,15 +3,15 @@
  * [0, 1]. A random local search stalls in many variables, and never gets close enough to an unstable point of the
  * method, near which a small change of the start has a large effect.
  */
-import { maxOf } from '../../../common/arrays.js';
-import { AXES } from '../../../model/problems/assumption.js';
-import type { GeneratorForm } from '../../../model/problems/generators.js';
-import { admissible } from '../../../model/simulation/cases/admissibility.js';
-import { chooseParameters } from '../../../model/simulation/cases/generateTestCase.js';
-import { type NumericRange, positionOf, valueAt } from '../../../model/simulation/cases/rangePositions.js';
-import type { ComposedInstance, TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { attempt } from '../proposals/attempt.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { AXES } from '../../../model/problems/assumption.ts';
+import type { GeneratorForm } from '../../../model/problems/generators.ts';
+import { admissible } from '../../../model/simulation/cases/admissibility.ts';
+import { chooseParameters } from '../../../model/simulation/cases/generateTestCase.ts';
+import { type NumericRange, positionOf, valueAt } from '../../../model/simulation/cases/rangePositions.ts';
+import type { ComposedInstance, TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { attempt } from '../proposals/attempt.ts';
 
 /** The step of the forward differences, as a fraction of each range. It shrinks with the steps of the ascent. */
 const DIFFERENCE = 1e-5;

@@ -6,19 +6,19 @@
  * cases (`WORK_PER_TEST_CASE`).
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { UnsupportedError } from '../../../common/errors.js';
-import { withBudget, workLeft } from '../../../common/work.js';
-import { averagedIn, type Claim } from '../../../model/definitions/claim.js';
-import { describeFailedAudit } from '../../../model/simulation/cases/validateScenario.js';
-import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { MAX_TESTS } from '../../../model/simulation/samplingSchedule.js';
-import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
-import { hash } from '../../../numerics/random.js';
-import { attempt } from '../proposals/attempt.js';
-import { estimateRatios, testBySampling } from '../sampling/sampled.js';
-import { confirming } from '../verdict/budget.js';
-import type { ClaimResult, Violation } from '../verdict/claimResult.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { withBudget, workLeft } from '../../../common/work.ts';
+import { averagedIn, type Claim } from '../../../model/definitions/claim.ts';
+import { describeFailedAudit } from '../../../model/simulation/cases/validateScenario.ts';
+import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { MAX_TESTS } from '../../../model/simulation/samplingSchedule.ts';
+import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { hash } from '../../../numerics/random.ts';
+import { attempt } from '../proposals/attempt.ts';
+import { estimateRatios, testBySampling } from '../sampling/sampled.ts';
+import { confirming } from '../verdict/budget.ts';
+import type { ClaimResult, Violation } from '../verdict/claimResult.ts';
 
 /** The number of runs in the first estimate of a sampled test case. */
 export const PILOT_SAMPLE = 32;
@@ -53,13 +53,16 @@ interface Candidate {
 export class CandidateFilter {
   private readonly candidates = { early: new Map<string, Candidate>(), late: new Map<string, Candidate>() };
   private tests = 0;
+  private readonly runner: TestRunner;
+  private readonly target: { readonly index: number; readonly claim: Claim };
+  /** The iteration from which a comparison counts as late. */
+  private readonly middle: number;
 
-  constructor(
-    private readonly runner: TestRunner,
-    private readonly target: { readonly index: number; readonly claim: Claim },
-    /** The iteration from which a comparison counts as late. */
-    private readonly middle: number,
-  ) {}
+  constructor(runner: TestRunner, target: { readonly index: number; readonly claim: Claim }, middle: number) {
+    this.runner = runner;
+    this.target = target;
+    this.middle = middle;
+  }
 
   keep(candidate: Candidate): void {
     const candidates = candidate.late ? this.candidates.late : this.candidates.early;

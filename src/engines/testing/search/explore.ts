@@ -1,23 +1,23 @@
 /** Runs the adversarial search by itself, in independent rounds, for `check --budget`. */
 
-import { InstanceError } from '../../../common/errors.js';
-import { leadOf } from '../../../model/definitions/claim.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { caseEntries } from '../../../model/simulation/cases/testCasePool.js';
-import { auditTestCase } from '../../../model/simulation/cases/validateScenario.js';
-import type { ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.js';
-import { type EffortOptions, effortOf } from '../../../model/simulation/effort.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { Library } from '../../../model/simulation/setup/registry.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { claimStatement } from '../../../model/simulation/text/describe.js';
-import { buildCounterexample } from '../confirm/counterexample.js';
-import { shrink } from '../shrinking/shrink.js';
-import { Budget } from '../verdict/budget.js';
-import { describeCase } from '../verdict/describeTestCase.js';
-import type { CaseDescription, Counterexample, Outcome, TightnessRecord } from '../verdict/verdict.js';
-import { search, targets, whyNoSearch } from './search.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { leadOf } from '../../../model/definitions/claim.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { caseEntries } from '../../../model/simulation/cases/testCasePool.ts';
+import { auditTestCase } from '../../../model/simulation/cases/validateScenario.ts';
+import type { ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.ts';
+import { type EffortOptions, effortOf } from '../../../model/simulation/effort.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { Library } from '../../../model/simulation/setup/registry.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { claimStatement } from '../../../model/simulation/text/describe.ts';
+import { buildCounterexample } from '../confirm/counterexample.ts';
+import { shrink } from '../shrinking/shrink.ts';
+import { Budget } from '../verdict/budget.ts';
+import { describeCase } from '../verdict/describeTestCase.ts';
+import type { CaseDescription, Counterexample, Outcome, TightnessRecord } from '../verdict/verdict.ts';
+import { search, targets, whyNoSearch } from './search.ts';
 
 export interface ExploreOptions extends Pick<EffortOptions, 'level'> {
   readonly seed?: number;

@@ -13,25 +13,25 @@ import {
   WORK_PER_TEST_CASE,
   withBudget,
   workLeft,
-} from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { withOnlyClaim } from '../../../model/simulation/cases/applyMutant.js';
-import { AS_GIVEN, drawTestCase, type ScenarioCombination } from '../../../model/simulation/cases/generateTestCase.js';
-import { type ComparisonRecord, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
-import { freeFormCombinations } from '../../../model/simulation/freeForm/combinations.js';
-import { verifyConstants } from '../../../model/simulation/freeForm/verifyConstants.js';
-import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
-import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.js';
-import { pow } from '../../../numerics/pow.js';
-import { hash, type Stream, stream } from '../../../numerics/random.js';
-import { auditDecision, decide } from '../confirm/confirm.js';
-import { attemptFarOut } from '../proposals/attempt.js';
-import { confirming } from '../verdict/budget.js';
-import type { ClaimSearchResult } from '../verdict/searchResult.js';
-import { chartAt } from './ascent.js';
-import { routeOf } from './searchObjective.js';
+} from '../../../common/work.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { withOnlyClaim } from '../../../model/simulation/cases/applyMutant.ts';
+import { AS_GIVEN, drawTestCase, type ScenarioCombination } from '../../../model/simulation/cases/generateTestCase.ts';
+import { type ComparisonRecord, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.ts';
+import { freeFormCombinations } from '../../../model/simulation/freeForm/combinations.ts';
+import { verifyConstants } from '../../../model/simulation/freeForm/verifyConstants.ts';
+import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { hash, type Stream, stream } from '../../../numerics/random.ts';
+import { auditDecision, decide } from '../confirm/confirm.ts';
+import { attemptFarOut } from '../proposals/attempt.ts';
+import { confirming } from '../verdict/budget.ts';
+import type { ClaimSearchResult } from '../verdict/searchResult.ts';
+import { chartAt } from './ascent.ts';
+import { routeOf } from './searchObjective.ts';
 
 /** The fraction of the work for the short climbs. Each ends after some moves that gain little in log odds. */
 const SHORT_CLIMBS = 0.6;
@@ -88,11 +88,12 @@ class FreeFormSearch {
   private readonly total = workLeft();
   private findings: Findings = { evaluations: 0 };
   private suspects = 0;
+  private readonly runner: TestRunner;
+  private readonly claim: Claim;
 
-  constructor(
-    private readonly runner: TestRunner,
-    private readonly claim: Claim,
-  ) {
+  constructor(runner: TestRunner, claim: Claim) {
+    this.runner = runner;
+    this.claim = claim;
     this.combinations = freeFormCombinations(withOnlyClaim(runner.underTest, claim));
     this.random = stream(hash(runner.seed, 'free-form'), runner.underTest.seedName);
   }

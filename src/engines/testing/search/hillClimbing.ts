@@ -1,9 +1,9 @@
 /** A local search for a counterexample to a claim that is expected to be false, such as a mutant. */
 
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { ClaimResult } from '../verdict/claimResult.js';
-import { search } from './search.js';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { ClaimResult } from '../verdict/claimResult.ts';
+import { search } from './search.ts';
 
 /**
  * If the claim has held so far, searches from the test case with the largest measured/bound. Random test cases find a

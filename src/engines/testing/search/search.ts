@@ -22,30 +22,30 @@
  * refines the best test cases by gradient ascent.
  */
 
-import { append, maxOf } from '../../../common/arrays.js';
-import { countWork, isOutOfWork, WORK_PER_TEST_CASE } from '../../../common/work.js';
-import { type Claim, isQualitativeLimit } from '../../../model/definitions/claim.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { AXES } from '../../../model/problems/assumption.js';
-import { withLargestSizes } from '../../../model/problems/edgeCases.js';
-import { admissible } from '../../../model/simulation/cases/admissibility.js';
-import { chooseCombinations } from '../../../model/simulation/cases/chooseScenarios.js';
-import { drawTestCase, type ScenarioCombination } from '../../../model/simulation/cases/generateTestCase.js';
+import { append, maxOf } from '../../../common/arrays.ts';
+import { countWork, isOutOfWork, WORK_PER_TEST_CASE } from '../../../common/work.ts';
+import { type Claim, isQualitativeLimit } from '../../../model/definitions/claim.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { AXES } from '../../../model/problems/assumption.ts';
+import { withLargestSizes } from '../../../model/problems/edgeCases.ts';
+import { admissible } from '../../../model/simulation/cases/admissibility.ts';
+import { chooseCombinations } from '../../../model/simulation/cases/chooseScenarios.ts';
+import { drawTestCase, type ScenarioCombination } from '../../../model/simulation/cases/generateTestCase.ts';
 import {
   scenarioCombinations,
   supplementaryCombinations,
-} from '../../../model/simulation/cases/scenarioCombinations.js';
-import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { claimedHorizons } from '../../../model/simulation/setup/hypotheses.js';
-import { scenarioNamed } from '../../../model/simulation/setup/registry.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { hash, type Stream, stream } from '../../../numerics/random.js';
-import { attempt } from '../proposals/attempt.js';
-import { degenerateTestCase, perturbTestCase } from '../proposals/perturbTestCase.js';
-import type { TestedSizes } from '../verdict/verdict.js';
-import { type AscentObjective, ascend } from './ascent.js';
-import { type RatioReached, SearchObjective, type Target } from './searchObjective.js';
+} from '../../../model/simulation/cases/scenarioCombinations.ts';
+import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { claimedHorizons } from '../../../model/simulation/setup/hypotheses.ts';
+import { scenarioNamed } from '../../../model/simulation/setup/registry.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { hash, type Stream, stream } from '../../../numerics/random.ts';
+import { attempt } from '../proposals/attempt.ts';
+import { degenerateTestCase, perturbTestCase } from '../proposals/perturbTestCase.ts';
+import type { TestedSizes } from '../verdict/verdict.ts';
+import { type AscentObjective, ascend } from './ascent.ts';
+import { type RatioReached, SearchObjective, type Target } from './searchObjective.ts';
 
 /** The results of the search, by the index of the claim. */
 export interface Searched extends Pick<SearchObjective, 'highest' | 'refuted' | 'open'> {
@@ -236,12 +236,14 @@ class Search {
   private generatedCount = 0;
   private testCaseCount = 0;
   private readonly sizes = { maxIterations: 0, maxDimension: 0, maxIntegers: {} as Record<string, number> };
+  private readonly callerRunner: TestRunner;
+  private readonly claims: readonly Target[];
+  private readonly options: SearchOptions;
 
-  constructor(
-    private readonly callerRunner: TestRunner,
-    private readonly claims: readonly Target[],
-    private readonly options: SearchOptions,
-  ) {
+  constructor(callerRunner: TestRunner, claims: readonly Target[], options: SearchOptions) {
+    this.callerRunner = callerRunner;
+    this.claims = claims;
+    this.options = options;
     const { underTest, seed, effort } = callerRunner;
     const { work, round = 0, half } = options;
     const isWide = work >= MIN_WIDE_WORK;

@@ -5,26 +5,26 @@
  * maxima, since many bounds are attained early. Budgets are in typical test cases (`WORK_PER_TEST_CASE`).
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { abortingAfter, countWork, WORK_PER_TEST_CASE, workDone } from '../../../common/work.js';
-import { averagedIn, type Claim } from '../../../model/definitions/claim.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { abortingAfter, countWork, WORK_PER_TEST_CASE, workDone } from '../../../common/work.ts';
+import { averagedIn, type Claim } from '../../../model/definitions/claim.ts';
 import {
   applicableSteps,
   type ComparisonMode,
   type ComparisonRecord,
   comparisonRecords,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
-import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.js';
-import type { Stream } from '../../../numerics/random.js';
-import { auditDecision, decide } from '../confirm/confirm.js';
-import { hasExactProbability } from '../confirm/confirmProbability.js';
-import { isHarmlessNaN } from '../confirm/longRunArtifacts.js';
-import { attempt } from '../proposals/attempt.js';
-import { estimateRatios } from '../sampling/sampled.js';
-import type { Violation } from '../verdict/claimResult.js';
-import { CandidateFilter, PILOT_SAMPLE } from './candidateFilter.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { auditDecision, decide } from '../confirm/confirm.ts';
+import { hasExactProbability } from '../confirm/confirmProbability.ts';
+import { isHarmlessNaN } from '../confirm/longRunArtifacts.ts';
+import { attempt } from '../proposals/attempt.ts';
+import { estimateRatios } from '../sampling/sampled.ts';
+import type { Violation } from '../verdict/claimResult.ts';
+import { CandidateFilter, PILOT_SAMPLE } from './candidateFilter.ts';
 
 /** A claim that is searched. */
 export interface Target {
@@ -91,12 +91,14 @@ export class SearchObjective {
   /** For each combination of scenarios: the runs without rounding estimates, and how many had to be repeated. */
   private readonly roughRuns = new Map<string, { readonly runs: number; readonly repeated: number }>();
   private readonly filters: ReadonlyMap<number, CandidateFilter>;
+  private readonly runner: TestRunner;
+  private readonly targets: readonly Target[];
+  private readonly options: ObjectiveOptions;
 
-  constructor(
-    private readonly runner: TestRunner,
-    private readonly targets: readonly Target[],
-    private readonly options: ObjectiveOptions,
-  ) {
+  constructor(runner: TestRunner, targets: readonly Target[], options: ObjectiveOptions) {
+    this.runner = runner;
+    this.targets = targets;
+    this.options = options;
     this.filters = new Map(
       targets.map((target) => [target.index, new CandidateFilter(runner, target, options.middle)]),
     );

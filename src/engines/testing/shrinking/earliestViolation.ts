@@ -3,21 +3,21 @@
  * measured/bound.
  */
 
-import { isOutOfWork } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { admissible } from '../../../model/simulation/cases/admissibility.js';
+import { isOutOfWork } from '../../../common/work.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { admissible } from '../../../model/simulation/cases/admissibility.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonRecords,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { stream } from '../../../numerics/random.js';
-import { decide } from '../confirm/confirm.js';
-import { attempt } from '../proposals/attempt.js';
-import { perturbTestCase } from '../proposals/perturbTestCase.js';
-import { VISIBLE, type Violation } from '../verdict/claimResult.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { stream } from '../../../numerics/random.ts';
+import { decide } from '../confirm/confirm.ts';
+import { attempt } from '../proposals/attempt.ts';
+import { perturbTestCase } from '../proposals/perturbTestCase.ts';
+import { VISIBLE, type Violation } from '../verdict/claimResult.ts';
 
 /** The horizons that are tried. */
 const STEPS = [1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 30, 50, 100];

@@ -1,24 +1,24 @@
 /** Makes a counterexample small: few iterations, few coordinates and round numbers. */
-import { withBudget, workLeft } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import { auditTestCase } from '../../../model/simulation/cases/validateScenario.js';
+import { withBudget, workLeft } from '../../../common/work.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import { auditTestCase } from '../../../model/simulation/cases/validateScenario.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonRecords,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { hash } from '../../../numerics/random.js';
-import { decide } from '../confirm/confirm.js';
-import { attempt } from '../proposals/attempt.js';
-import { runProperty } from '../runProperty.js';
-import { estimateRatios, testBySampling } from '../sampling/sampled.js';
-import type { Violation } from '../verdict/claimResult.js';
-import { VISIBLE } from '../verdict/claimResult.js';
-import { isPrintable } from '../verdict/closedForm.js';
-import { earliestViolation } from './earliestViolation.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { hash } from '../../../numerics/random.ts';
+import { decide } from '../confirm/confirm.ts';
+import { attempt } from '../proposals/attempt.ts';
+import { runProperty } from '../runProperty.ts';
+import { estimateRatios, testBySampling } from '../sampling/sampled.ts';
+import type { Violation } from '../verdict/claimResult.ts';
+import { VISIBLE } from '../verdict/claimResult.ts';
+import { isPrintable } from '../verdict/closedForm.ts';
+import { earliestViolation } from './earliestViolation.ts';
 
 /** Simulating this many iterations costs about as much as setting up a run. */
 const ITERATIONS_PER_SETUP = 40;

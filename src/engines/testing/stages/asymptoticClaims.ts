@@ -3,15 +3,15 @@
  * (deliberately false variants). The test looks for growth of the constant on larger and larger problems.
  */
 
-import { withBudget, workLeft } from '../../../common/work.js';
-import type { AsymptoticClaim } from '../../../model/definitions/claim.js';
-import { firstAsymptoticIndex } from '../../../model/definitions/theorem.js';
-import { textsOf } from '../../../model/problems/assumption.js';
-import type { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { mutationRunner } from '../audit/mutationTesting.js';
-import { buildCounterexample, type ReplaySettings, withReplayCommand } from '../confirm/counterexample.js';
-import { type AsymptoticOptions, testAsymptoticClaim } from '../scaling/asymptoticStage.js';
-import type { ClaimVerdict, Counterexample, MutantResult, OrderResult, Outcome } from '../verdict/verdict.js';
+import { withBudget, workLeft } from '../../../common/work.ts';
+import type { AsymptoticClaim } from '../../../model/definitions/claim.ts';
+import { firstAsymptoticIndex } from '../../../model/definitions/theorem.ts';
+import { textsOf } from '../../../model/problems/assumption.ts';
+import type { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { mutationRunner } from '../audit/mutationTesting.ts';
+import { buildCounterexample, type ReplaySettings, withReplayCommand } from '../confirm/counterexample.ts';
+import { type AsymptoticOptions, testAsymptoticClaim } from '../scaling/asymptoticStage.ts';
+import type { ClaimVerdict, Counterexample, MutantResult, OrderResult, Outcome } from '../verdict/verdict.ts';
 
 export interface AsymptoticVerdicts {
   readonly claims: readonly ClaimVerdict[];

@@ -1,30 +1,30 @@
 /** Reproduces a counterexample. It repeats one comparison of the claim's two sides, or else a statistical test. */
 
-import { InstanceError, UnsupportedError } from '../../../common/errors.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { iterationText } from '../../../language/print/notation.js';
-import { averagedIn, type Claim, isQualitativeLimit, leadOf } from '../../../model/definitions/claim.js';
-import { firstAsymptoticIndex, type Theorem } from '../../../model/definitions/theorem.js';
-import { claimNumber, exactTestCase, type UserTestCase } from '../../../model/simulation/cases/userTestCase.js';
+import { InstanceError, UnsupportedError } from '../../../common/errors.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { iterationText } from '../../../language/print/notation.ts';
+import { averagedIn, type Claim, isQualitativeLimit, leadOf } from '../../../model/definitions/claim.ts';
+import { firstAsymptoticIndex, type Theorem } from '../../../model/definitions/theorem.ts';
+import { claimNumber, exactTestCase, type UserTestCase } from '../../../model/simulation/cases/userTestCase.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
   comparisonRecords,
-} from '../../../model/simulation/compare/comparisonRecords.js';
-import { type EffortOptions, effortOf } from '../../../model/simulation/effort.js';
-import { hasSolverDiverged } from '../../../model/simulation/run/rowStates.js';
-import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { Library } from '../../../model/simulation/setup/registry.js';
-import { scenarioLabel } from '../../../model/simulation/setup/testCase.js';
-import { theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { claimStatement, claimText } from '../../../model/simulation/text/describe.js';
-import { decide } from '../confirm/confirm.js';
-import { hasExactProbability, probabilityText } from '../confirm/confirmProbability.js';
-import { withExplicitConstant } from '../scaling/scaleSearch.js';
-import { testClaim } from '../testClaim.js';
-import { verdictOf } from '../verdict/claimResult.js';
-import { describeCase } from '../verdict/describeTestCase.js';
-import type { CaseDescription, Outcome, SampledInterval } from '../verdict/verdict.js';
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import { type EffortOptions, effortOf } from '../../../model/simulation/effort.ts';
+import { hasSolverDiverged } from '../../../model/simulation/run/rowStates.ts';
+import { catchUnsupported, type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { Library } from '../../../model/simulation/setup/registry.ts';
+import { scenarioLabel } from '../../../model/simulation/setup/testCase.ts';
+import { theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { claimStatement, claimText } from '../../../model/simulation/text/describe.ts';
+import { decide } from '../confirm/confirm.ts';
+import { hasExactProbability, probabilityText } from '../confirm/confirmProbability.ts';
+import { withExplicitConstant } from '../scaling/scaleSearch.ts';
+import { testClaim } from '../testClaim.ts';
+import { verdictOf } from '../verdict/claimResult.ts';
+import { describeCase } from '../verdict/describeTestCase.ts';
+import type { CaseDescription, Outcome, SampledInterval } from '../verdict/verdict.ts';
 
 export interface ReplayOptions extends UserTestCase, EffortOptions {
   /** The indices of the comparison, such as k. Default: the comparison with the largest ratio. */

@@ -1,18 +1,18 @@
 /** The stage `units`: dimensional analysis, and a metamorphic test that rescales f and x. */
 
-import { UnitError } from '../../../language/check/units.js';
-import { hasCode, NO_FORMULA } from '../../../language/ir/boundCode.js';
-import type { Similarity } from '../../../model/problems/rescaling.js';
-import { comparer } from '../../../model/simulation/compare/compare.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import { rowScope } from '../../../model/simulation/run/rowScope.js';
-import { catchUnsupported } from '../../../model/simulation/run/testRunner.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { FLOAT_SLACK, UNDERFLOW } from '../../../model/simulation/tolerances.js';
-import { seededStreams } from '../../../numerics/random.js';
-import { rescaled } from '../dimensions/rescaled.js';
-import { checkDimensions, hasNumericConstant, VaryingUnitError } from '../dimensions/units.js';
+import { UnitError } from '../../../language/check/units.ts';
+import { hasCode, NO_FORMULA } from '../../../language/ir/boundCode.ts';
+import type { Similarity } from '../../../model/problems/rescaling.ts';
+import { comparer } from '../../../model/simulation/compare/compare.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import { rowScope } from '../../../model/simulation/run/rowScope.ts';
+import { catchUnsupported } from '../../../model/simulation/run/testRunner.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { FLOAT_SLACK, UNDERFLOW } from '../../../model/simulation/tolerances.ts';
+import { seededStreams } from '../../../numerics/random.ts';
+import { rescaled } from '../dimensions/rescaled.ts';
+import { checkDimensions, hasNumericConstant, VaryingUnitError } from '../dimensions/units.ts';
 
 /** Powers of four, so that products, quotients and square roots stay exact in float64. */
 const RESCALING: Similarity = { value: 16, length: 4 };

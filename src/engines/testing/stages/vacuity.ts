@@ -1,26 +1,26 @@
 /** Detects convergence claims whose tests cannot fail, because they also pass for a method that makes no progress. */
 
-import { maxOf } from '../../../common/arrays.js';
-import { BoundlabError, UnsupportedError } from '../../../common/errors.js';
-import { isOutOfWork } from '../../../common/work.js';
-import { literal } from '../../../language/ir/build.js';
-import { freeSymbols, previousKeys } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { constantIndex, isApply } from '../../../language/ir/traverse.js';
-import { spanText } from '../../../language/syntax/source.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Method } from '../../../model/definitions/method.js';
-import type { MethodContext, Step } from '../../../model/definitions/methodContext.js';
-import { type ComparisonRecord, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.js';
-import type { Effort } from '../../../model/simulation/effort.js';
-import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.js';
-import { decreasesWithSteps } from '../audit/decreasingBound.js';
-import { DIRECT_COMPARISON } from '../audit/expectedFailure.js';
-import { attemptFarOut } from '../proposals/attempt.js';
-import { estimateRatios } from '../sampling/sampled.js';
-import { hasSuspect } from './longRunStage.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { BoundlabError, UnsupportedError } from '../../../common/errors.ts';
+import { isOutOfWork } from '../../../common/work.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { freeSymbols, previousKeys } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { constantIndex, isApply } from '../../../language/ir/traverse.ts';
+import { spanText } from '../../../language/syntax/source.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Method } from '../../../model/definitions/method.ts';
+import type { MethodContext, Step } from '../../../model/definitions/methodContext.ts';
+import { type ComparisonRecord, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.ts';
+import type { Effort } from '../../../model/simulation/effort.ts';
+import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.ts';
+import { decreasesWithSteps } from '../audit/decreasingBound.ts';
+import { DIRECT_COMPARISON } from '../audit/expectedFailure.ts';
+import { attemptFarOut } from '../proposals/attempt.ts';
+import { estimateRatios } from '../sampling/sampled.ts';
+import { hasSuspect } from './longRunStage.ts';
 
 /** The two deliberately broken variants (mutants) of a method: one does not move, and one reverses each step. */
 export const MUTANTS: Readonly<Record<'still' | 'uphill', (step: Step, context: MethodContext) => Step>> = {

@@ -6,16 +6,16 @@
  * tested on it. If there is none that can be afforded, nothing supports the claim, and it is inconclusive.
  */
 
-import { plural } from '../../../common/layout.js';
-import { mapWithinBudget, withExtraBudget } from '../../../common/work.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import type { Decision } from '../confirm/confirm.js';
-import { confirmExcess } from '../scaling/confirmExcess.js';
-import { findExcess } from '../scaling/explicitBound.js';
-import { followUpLimit } from '../verdict/budget.js';
-import { outcomeOfClaims, type SearchStage } from './searchStage.js';
-import { survivingMutant } from './vacuity.js';
+import { plural } from '../../../common/layout.ts';
+import { mapWithinBudget, withExtraBudget } from '../../../common/work.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import type { Decision } from '../confirm/confirm.ts';
+import { confirmExcess } from '../scaling/confirmExcess.ts';
+import { findExcess } from '../scaling/explicitBound.ts';
+import { followUpLimit } from '../verdict/budget.ts';
+import { outcomeOfClaims, type SearchStage } from './searchStage.ts';
+import { survivingMutant } from './vacuity.ts';
 
 const STAYS_VACUOUS =
   'the tests also pass for a method that does not move, even in the longest runs. Prove the claim, or test a smaller bound';

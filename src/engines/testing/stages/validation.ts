@@ -1,19 +1,19 @@
 /** The stage `validation`: every symbol has a value, and every assumption is used. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { compile } from '../../../language/ir/formula.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { Measurements } from '../../../model/definitions/theorem.js';
-import { textsOf } from '../../../model/problems/assumption.js';
-import { NoTestCase } from '../../../model/simulation/cases/generateTestCase.js';
-import { drawPool } from '../../../model/simulation/cases/testCasePool.js';
-import { effortOf } from '../../../model/simulation/effort.js';
-import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { assumedName, floatScopeOf } from '../../../model/simulation/setup/symbolValues.js';
-import { claimFormulas, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { checkOraclesAreUsed } from '../audit/unusedOracles.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { compile } from '../../../language/ir/formula.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { Measurements } from '../../../model/definitions/theorem.ts';
+import { textsOf } from '../../../model/problems/assumption.ts';
+import { NoTestCase } from '../../../model/simulation/cases/generateTestCase.ts';
+import { drawPool } from '../../../model/simulation/cases/testCasePool.ts';
+import { effortOf } from '../../../model/simulation/effort.ts';
+import { type LabeledTestCase, TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { assumedName, floatScopeOf } from '../../../model/simulation/setup/symbolValues.ts';
+import { claimFormulas, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { checkOraclesAreUsed } from '../audit/unusedOracles.ts';
 
 /** Draws the pool of test cases for the runner's seed, and validates the theorem on it. */
 export function drawValidPool({ underTest, seed, effort }: TestRunner): LabeledTestCase[] | NoTestCase {

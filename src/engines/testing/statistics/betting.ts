@@ -1,6 +1,6 @@
 /** E-processes: sequential tests that stay valid at every stopping time. */
 
-import { pow } from '../../../numerics/pow.js';
+import { pow } from '../../../numerics/pow.ts';
 
 /**
  * Evidence against a claim by betting. The wealth starts at 1, and each observation multiplies it by a factor whose
@@ -47,12 +47,11 @@ abstract class ProductBets implements EProcess {
   private readonly logs: Float64Array;
   private readonly waiting = new Float64Array(8);
   private count = 0;
+  private readonly neutral: number;
 
   /** @param neutral - An observation whose factors are 1, which pads an incomplete group. */
-  constructor(
-    bets: number,
-    private readonly neutral: number,
-  ) {
+  constructor(bets: number, neutral: number) {
+    this.neutral = neutral;
     this.logs = new Float64Array(bets);
     this.waiting.fill(neutral);
   }
@@ -120,8 +119,11 @@ export class BettingTest extends ProductBets {
 export class SecondMomentTest implements EProcess {
   private runs = 0;
   private sum = 0;
+  private readonly secondMoment: number;
 
-  constructor(private readonly secondMoment: number) {}
+  constructor(secondMoment: number) {
+    this.secondMoment = secondMoment;
+  }
 
   add(u: number): void {
     this.runs++;

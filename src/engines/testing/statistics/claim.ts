@@ -2,9 +2,9 @@
  * Turns a claim about an expectation E[X] into the sequential tests that apply to it (the e-processes of `betting.ts`).
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { FLOAT_SLACK } from '../../../model/simulation/tolerances.js';
-import { BettingTest, type EProcess, SecondMomentTest, SpreadTest, VarianceTest } from './betting.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { FLOAT_SLACK } from '../../../model/simulation/tolerances.ts';
+import { BettingTest, type EProcess, SecondMomentTest, SpreadTest, VarianceTest } from './betting.ts';
 
 /** The prior knowledge about the random variable X. Lower bounds and signed variables cannot be tested without it. */
 export type SamplingBound =

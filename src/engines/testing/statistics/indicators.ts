@@ -1,10 +1,10 @@
 /** The sequential test of a claim about a probability, by betting against it (see `betting.ts`). */
 
-import { ALPHA_LIMIT, MIN_RUNS, RARE_EVENT } from '../../../model/simulation/samplingSchedule.js';
-import { FLOAT_SLACK } from '../../../model/simulation/tolerances.js';
-import { type Assessment, runsToSettle, type SampledClaim, tooFew, tooWide } from './assessment.js';
-import { averageLogE, LAMBDA } from './betting.js';
-import { clopperPearsonUpper } from './limits.js';
+import { ALPHA_LIMIT, MIN_RUNS, RARE_EVENT } from '../../../model/simulation/samplingSchedule.ts';
+import { FLOAT_SLACK } from '../../../model/simulation/tolerances.ts';
+import { type Assessment, runsToSettle, type SampledClaim, tooFew, tooWide } from './assessment.ts';
+import { averageLogE, LAMBDA } from './betting.ts';
+import { clopperPearsonUpper } from './limits.ts';
 
 /** The bet sizes of `BettingTest`, extended for rare events down to between delta/64 and delta/32. */
 function bets(delta: number): number[] {
@@ -23,12 +23,14 @@ export class Tally implements SampledClaim {
 
   /** The claimed probability, raised to the rounding error of float64: a tail bound may underflow or cancel to 0. */
   readonly delta: number;
+  private readonly claimed: number;
+  private runs;
+  private hits;
 
-  constructor(
-    private readonly claimed: number,
-    private runs = 0,
-    private hits = 0,
-  ) {
+  constructor(claimed: number, runs = 0, hits = 0) {
+    this.claimed = claimed;
+    this.runs = runs;
+    this.hits = hits;
     this.delta = Math.max(claimed, Number.EPSILON);
   }
 

@@ -1,7 +1,7 @@
 /** Confidence limits for means and probabilities. */
 
-import type { Moments } from '../../../numerics/sampleMoments.js';
-import { BettingTest } from './betting.js';
+import type { Moments } from '../../../numerics/sampleMoments.ts';
+import { BettingTest } from './betting.ts';
 
 /**
  * Upper limit of the mean, corrected for skewness; one-sided normal quantile z. Approximate: needs a finite third

@@ -4,13 +4,13 @@
  * moments.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { BoundlabError } from '../../../common/errors.js';
-import { ALPHA_LIMIT, MARGIN_EQUALITY } from '../../../model/simulation/samplingSchedule.js';
-import { type Assessment, assessMean, type SampledClaim } from './assessment.js';
-import { averageLogE, LARGEST } from './betting.js';
-import { type MeanClaim, type MeanScale, type OneSidedTest, oneSidedTests, relativeExcess, scaleOf } from './claim.js';
-import { provenLower } from './limits.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { BoundlabError } from '../../../common/errors.ts';
+import { ALPHA_LIMIT, MARGIN_EQUALITY } from '../../../model/simulation/samplingSchedule.ts';
+import { type Assessment, assessMean, type SampledClaim } from './assessment.ts';
+import { averageLogE, LARGEST } from './betting.ts';
+import { type MeanClaim, type MeanScale, type OneSidedTest, oneSidedTests, relativeExcess, scaleOf } from './claim.ts';
+import { provenLower } from './limits.ts';
 
 /** A value lies outside the declared range of its measure, so the test says nothing about the claim. */
 export class BrokenMeasurement extends BoundlabError {}

@@ -5,10 +5,10 @@
  * (`betting.ts`). It holds to the resolution rho if its confidence limit exceeds the bound by at most that fraction.
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { ALPHA_CHECK, RHO } from '../../../model/simulation/samplingSchedule.js';
-import type { Assessment, SampledClaim } from './assessment.js';
-import { averageLogE } from './betting.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { ALPHA_CHECK, RHO } from '../../../model/simulation/samplingSchedule.ts';
+import type { Assessment, SampledClaim } from './assessment.ts';
+import { averageLogE } from './betting.ts';
 
 /**
  * The verdict, with the assessment of the decisive cell: the one with the most evidence against it, or the least

@@ -1,8 +1,8 @@
 /** Finds the values that a test gave to the arbitrary points and the arbitrary sequences of a theorem. */
 
-import { COUNTER, literal } from '../../../language/ir/build.js';
-import { valueKey } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
+import { COUNTER, literal } from '../../../language/ir/build.ts';
+import { valueKey } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
 import {
   allStatements,
   indicesOf,
@@ -12,16 +12,16 @@ import {
   isSame,
   rewrite,
   shiftOf,
-} from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Method } from '../../../model/definitions/method.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { prepare } from '../../../model/simulation/run/prepareRuns.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { type DenseValue, flatEntries } from '../../../numerics/denseValues.js';
-import type { Streams } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
+} from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Method } from '../../../model/definitions/method.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { type DenseValue, flatEntries } from '../../../numerics/denseValues.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
 
 /** The significant digits of the numbers in a formula. */
 const DIGITS = 6;

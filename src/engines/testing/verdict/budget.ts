@@ -1,9 +1,9 @@
 /** Divides the total work of a check among its parts, and records which of them are cut short. */
 
-import { withBudget, withExtraBudget, workDone, workLeft } from '../../../common/work.js';
-import type { Effort } from '../../../model/simulation/effort.js';
-import { LEVELS } from '../../../model/simulation/effort.js';
-import type { BudgetPart } from './verdict.js';
+import { withBudget, withExtraBudget, workDone, workLeft } from '../../../common/work.ts';
+import type { Effort } from '../../../model/simulation/effort.ts';
+import { LEVELS } from '../../../model/simulation/effort.ts';
+import type { BudgetPart } from './verdict.ts';
 
 /** The fractions of the total. A part that finishes early passes nothing on, so the parts can run in any order. */
 const SHARES: Readonly<Record<BudgetPart, number>> = {
@@ -42,8 +42,11 @@ export class Budget {
   /** The work of the parts so far. */
   spent = 0;
   private readonly cut = new Set<BudgetPart>();
+  private readonly effort: Effort;
 
-  constructor(private readonly effort: Effort) {}
+  constructor(effort: Effort) {
+    this.effort = effort;
+  }
 
   /** Runs a part within its share. If the caller limits the whole check, half of the rest is kept for later parts. */
   run<T>(part: BudgetPart, compute: () => T): T {

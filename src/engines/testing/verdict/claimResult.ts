@@ -1,8 +1,8 @@
 /** The result of testing one claim on a list of test cases. */
 
-import type { ComparisonMode, ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.js';
-import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.js';
-import type { ClaimVerdict, Counterexample, Outcome, SampledInterval } from './verdict.js';
+import type { ComparisonMode, ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.ts';
+import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.ts';
+import type { ClaimVerdict, Counterexample, Outcome, SampledInterval } from './verdict.ts';
 
 /** The significant digits of float64, in which runs are sampled. */
 export const FLOAT_DIGITS = 16;

@@ -4,7 +4,7 @@
  * The form is read from the entries, so it is also found for a test case that was shrunk, saved or written by hand.
  */
 
-import { pow } from '../../../numerics/pow.js';
+import { pow } from '../../../numerics/pow.ts';
 
 /** Arrays with more entries than this are not printed entry by entry. */
 export const MAX_LISTED_ENTRIES = 25;

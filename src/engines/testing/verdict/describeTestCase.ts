@@ -1,23 +1,23 @@
 /** Collects the titles and symbol values that a report needs to describe a test case to a reader. */
 
-import { notationField } from '../../../language/print/notation.js';
-import type { Theorem } from '../../../model/definitions/theorem.js';
-import { AXES } from '../../../model/problems/assumption.js';
-import { matrixShapeOf, SHAPE_SYMBOLS, symbolsOfShape } from '../../../model/problems/oracles/matrixShapes.js';
-import { effortOf } from '../../../model/simulation/effort.js';
-import { TestRunner } from '../../../model/simulation/run/testRunner.js';
-import { buildSetup } from '../../../model/simulation/setup/buildSetup.js';
-import { isOfFamily } from '../../../model/simulation/setup/hypotheses.js';
-import { requirementsOf } from '../../../model/simulation/setup/registry.js';
-import { scopeOf } from '../../../model/simulation/setup/symbolValues.js';
-import type { TestCase } from '../../../model/simulation/setup/testCase.js';
-import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.js';
-import { fixedPair, PROBE, trainingSizes } from '../../../model/simulation/setup/training.js';
-import { derivedValues, symbolText } from '../../../model/simulation/text/describe.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { arbitraryPoints, sequenceFormulas } from './arbitraryChoices.js';
-import type { CaseDescription } from './verdict.js';
+import { notationField } from '../../../language/print/notation.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { AXES } from '../../../model/problems/assumption.ts';
+import { matrixShapeOf, SHAPE_SYMBOLS, symbolsOfShape } from '../../../model/problems/oracles/matrixShapes.ts';
+import { effortOf } from '../../../model/simulation/effort.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { buildSetup } from '../../../model/simulation/setup/buildSetup.ts';
+import { isOfFamily } from '../../../model/simulation/setup/hypotheses.ts';
+import { requirementsOf } from '../../../model/simulation/setup/registry.ts';
+import { scopeOf } from '../../../model/simulation/setup/symbolValues.ts';
+import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { fixedPair, PROBE, trainingSizes } from '../../../model/simulation/setup/training.ts';
+import { derivedValues, symbolText } from '../../../model/simulation/text/describe.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { arbitraryPoints, sequenceFormulas } from './arbitraryChoices.ts';
+import type { CaseDescription } from './verdict.ts';
 
 /** @param run - Selects the run whose arbitrary points are described. Without it, they are left out. */
 export function describeCase(

@@ -1,8 +1,8 @@
 /** What a search for counterexamples has found. It is plain data, so any thread can compute it. */
 
-import type { ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.js';
-import type { Violation } from './claimResult.js';
-import type { RatioGrowth, TestedSizes } from './verdict.js';
+import type { ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.ts';
+import type { Violation } from './claimResult.ts';
+import type { RatioGrowth, TestedSizes } from './verdict.ts';
 
 /** The result for one claim. A ratio is measured/bound. */
 export interface ClaimSearchResult {

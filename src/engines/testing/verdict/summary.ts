@@ -3,12 +3,12 @@
  * and the statistics.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import type { Claim } from '../../../model/definitions/claim.js';
-import type { ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.js';
-import type { Effort } from '../../../model/simulation/effort.js';
-import { type ClaimResult, verdictOf } from './claimResult.js';
-import type { ClaimVerdict, Outcome, SettingReport, StageOutcome, TightnessRecord, Verdict } from './verdict.js';
+import { maxOf } from '../../../common/arrays.ts';
+import type { Claim } from '../../../model/definitions/claim.ts';
+import type { ComparisonRecord } from '../../../model/simulation/compare/comparisonRecords.ts';
+import type { Effort } from '../../../model/simulation/effort.ts';
+import { type ClaimResult, verdictOf } from './claimResult.ts';
+import type { ClaimVerdict, Outcome, SettingReport, StageOutcome, TightnessRecord, Verdict } from './verdict.ts';
 
 export function worstStage(outcomes: readonly (Outcome | 'holds')[]): StageOutcome {
   if (outcomes.includes('violated')) return 'violated';

@@ -1,7 +1,7 @@
 /** The assumption that the objective has a finite infimum. */
 
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
 
 export const boundedBelow = assumption({
   axis: 'objective',

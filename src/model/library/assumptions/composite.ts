@@ -1,14 +1,14 @@
 /** Assumptions on composite and constrained problems, and on their oracles. */
 
-import { maxOf } from '../../../common/arrays.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Stream } from '../../../numerics/random.js';
-import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import type { Problem } from '../../problems/problem.js';
-import { rounding, sampledPoints, scalars } from './pairs.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { floatField as FLOAT } from '../../../numerics/spaces/float64.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import type { Problem } from '../../problems/problem.ts';
+import { rounding, sampledPoints, scalars } from './pairs.ts';
 
 /** Evaluates h in float64. It is 0 if the problem has no h. */
 function hValue({ proximal }: Problem, x: Float64Array): number {

@@ -1,6 +1,6 @@
 /** Assumptions on gradient compressors. */
 
-import { assumption } from '../../problems/assumption.js';
+import { assumption } from '../../problems/assumption.ts';
 
 export const contraction = assumption({
   axis: 'compressor',

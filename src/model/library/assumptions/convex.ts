@@ -1,7 +1,7 @@
 /** The assumption that the objective is convex. */
 
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
 
 export const convex = assumption({
   axis: 'objective',

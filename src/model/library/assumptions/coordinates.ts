@@ -1,9 +1,9 @@
 /** Assumptions for coordinate descent. */
 
-import { plainKernels } from '../../../numerics/kernels.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import { auditPairs, rounding } from './pairs.js';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import { auditPairs, rounding } from './pairs.ts';
 
 export const coordinates = assumption({
   axis: 'objective',

@@ -1,8 +1,8 @@
 /** Assumptions for steepest descent in a general norm, and for the Frank-Wolfe method. */
 
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import { roundedUp } from '../../problems/functions/noiseFacts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import { roundedUp } from '../../problems/functions/noiseFacts.ts';
 
 export const curvature = assumption({
   axis: 'objective',

@@ -1,8 +1,8 @@
 /** Assumptions on the Hessian of a quadratic. */
 
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import { sampledPoints } from './pairs.js';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import { sampledPoints } from './pairs.ts';
 
 export const diagonalQuadratic = assumption({
   axis: 'objective',

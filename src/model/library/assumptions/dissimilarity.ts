@@ -1,6 +1,6 @@
 /** The assumption that the gradients of the components f_i stay near their mean. */
 
-import { assumption } from '../../problems/assumption.js';
+import { assumption } from '../../problems/assumption.ts';
 
 export const dissimilarity = assumption({
   axis: 'objective',

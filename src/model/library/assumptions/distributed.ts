@@ -1,9 +1,9 @@
 /** Assumptions on the workers' functions in distributed optimization. */
 
-import { smallestEigenvalue } from '../../../numerics/spectrum.js';
-import { assumption } from '../../problems/assumption.js';
-import { forEachFunction, implication } from '../../problems/facts.js';
-import { audited, rounding, sampledPoints } from './pairs.js';
+import { smallestEigenvalue } from '../../../numerics/spectrum.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { forEachFunction, implication } from '../../problems/facts.ts';
+import { audited, rounding, sampledPoints } from './pairs.ts';
 
 export const isotropic = assumption({
   axis: 'objective',

@@ -1,8 +1,8 @@
 /** The assumption that a quadratic has one eigenvalue well above the others. */
 
-import { plainKernels } from '../../../numerics/kernels.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
 
 /** The range of the other eigenvalues, relative to the largest. */
 const OTHERS = [0.3, 0.75] as const;

@@ -1,6 +1,6 @@
 /** The assumption that f is a concave quadratic, for theorems about the escape from a saddle point. */
 
-import { assumption } from '../../problems/assumption.js';
+import { assumption } from '../../problems/assumption.ts';
 
 export const falling = assumption({
   axis: 'objective',

@@ -1,11 +1,11 @@
 /** Assumptions on finite sums and their components. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import type { Problem } from '../../problems/problem.js';
-import { difference, dot, rounding, sampledPoints } from './pairs.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import type { Problem } from '../../problems/problem.ts';
+import { difference, dot, rounding, sampledPoints } from './pairs.ts';
 
 /** Returns the gradient of each component at the minimizer. */
 export function gradientsAtMinimizer({ components = [], minimizer = [], dim }: Problem): Float64Array[] {

@@ -1,10 +1,10 @@
 /** The assumption that a problem can solve its gradient flow exactly. */
 
-import { plainKernels } from '../../../numerics/kernels.js';
-import { pow } from '../../../numerics/pow.js';
-import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
-import { assumption } from '../../problems/assumption.js';
-import { difference, dot, sampledPoints, scalars } from './pairs.js';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { floatField as FLOAT } from '../../../numerics/spaces/float64.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { difference, dot, sampledPoints, scalars } from './pairs.ts';
 
 /** The allowed error of the trapezoid rule over a short time, relative to the change of the gradient. */
 const TOLERANCE = 0.05;

@@ -5,7 +5,7 @@
  * true value, and not just an upper or a lower bound.
  */
 
-import { assumption } from '../../problems/assumption.js';
+import { assumption } from '../../problems/assumption.ts';
 
 export const skew = assumption({
   axis: 'objective',

@@ -1,7 +1,7 @@
 /** The assumption of (L0, L1)-smoothness, which lets the curvature grow with the gradient. */
 
-import { assumption } from '../../problems/assumption.js';
-import { forEachFunction } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { forEachFunction } from '../../problems/facts.ts';
 
 export const generalizedSmooth = assumption({
   axis: 'objective',

@@ -1,6 +1,6 @@
 /** Assumptions on inexact gradients with deterministic errors. */
 
-import { assumption } from '../../problems/assumption.js';
+import { assumption } from '../../problems/assumption.ts';
 
 export const relativeError = assumption({
   axis: 'noise',

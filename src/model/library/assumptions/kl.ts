@@ -1,6 +1,6 @@
 /** The Kurdyka-Lojasiewicz inequality, as an assumption on the objective. */
 
-import { assumption } from '../../problems/assumption.js';
+import { assumption } from '../../problems/assumption.ts';
 
 export const kl = assumption({
   axis: 'objective',

@@ -1,9 +1,9 @@
 /** The assumption that the objective has a known minimizer. */
 
-import { plainKernels } from '../../../numerics/kernels.js';
-import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
-import { assumption } from '../../problems/assumption.js';
-import { sampledPoints } from './pairs.js';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { floatField as FLOAT } from '../../../numerics/spaces/float64.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { sampledPoints } from './pairs.ts';
 
 export const minimizer = assumption({
   axis: 'objective',

@@ -1,12 +1,12 @@
 /** The assumption that x* is the minimizer nearest to the initial point, for problems with several minimizers. */
 
-import { hypotOf } from '../../../common/arrays.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import type { Stream } from '../../../numerics/random.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import type { Problem } from '../../problems/problem.js';
-import { difference, dot } from './pairs.js';
+import { hypotOf } from '../../../common/arrays.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import type { Problem } from '../../problems/problem.ts';
+import { difference, dot } from './pairs.ts';
 
 /** The number of searches for another minimizer. */
 const TRIES = 8;

@@ -1,7 +1,7 @@
 /** The basic assumptions on stochastic gradients. */
 
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
 
 export const unbiased = assumption({
   axis: 'noise',

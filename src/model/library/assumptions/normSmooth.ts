@@ -1,11 +1,11 @@
 /** The assumption of smoothness in a norm other than the Euclidean one. */
 
-import { plainKernels } from '../../../numerics/kernels.js';
-import { pow } from '../../../numerics/pow.js';
-import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import { difference, dot, sampledPoints, scalars } from './pairs.js';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { floatField as FLOAT } from '../../../numerics/spaces/float64.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import { difference, dot, sampledPoints, scalars } from './pairs.ts';
 
 export const normSmooth = assumption({
   axis: 'objective',

@@ -1,11 +1,11 @@
 /** Assumptions on monotone operators and nonexpansive maps. */
 
-import { maxOf } from '../../../common/arrays.js';
-import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication, type Rule } from '../../problems/facts.js';
-import type { Operator } from '../../problems/problem.js';
-import { difference, scalars } from './pairs.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { floatField as FLOAT } from '../../../numerics/spaces/float64.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication, type Rule } from '../../problems/facts.ts';
+import type { Operator } from '../../problems/problem.ts';
+import { difference, scalars } from './pairs.ts';
 
 /**
  * Repeats an implication for the assumptions as they are named, and with the suffixes `@A` and `@B`, which apply them

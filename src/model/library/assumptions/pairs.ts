@@ -5,13 +5,13 @@
  * for every component of a sum, 'set' for the feasible set only, and '' for the objective.
  */
 
-import { plainKernels } from '../../../numerics/kernels.js';
-import type { Stream } from '../../../numerics/random.js';
-import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { Objective, Problem } from '../../problems/problem.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { samplePoints } from '../../problems/samplePoints.js';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { floatField as FLOAT } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { Objective, Problem } from '../../problems/problem.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { samplePoints } from '../../problems/samplePoints.ts';
 
 /** Views a Float64Array as scalars of the float64 arithmetic. */
 export const scalars = (x: Float64Array): Scalar[] => x as unknown as Scalar[];

@@ -1,6 +1,6 @@
 /** The Polyak-Lojasiewicz inequality, as an assumption. */
 
-import { assumption } from '../../problems/assumption.js';
+import { assumption } from '../../problems/assumption.ts';
 
 export const pl = assumption({
   axis: 'objective',

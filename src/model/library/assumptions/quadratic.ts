@@ -1,6 +1,6 @@
 /** The assumption that the objective is a quadratic function. */
 
-import { assumption } from '../../problems/assumption.js';
+import { assumption } from '../../problems/assumption.ts';
 
 export const quadratic = assumption({
   axis: 'objective',

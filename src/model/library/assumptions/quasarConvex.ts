@@ -1,7 +1,7 @@
 /** The assumption of quasar convexity, a weakening of convexity toward the minimizer. */
 
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
 
 export const quasarConvex = assumption({
   axis: 'objective',

@@ -4,8 +4,8 @@
  * `axis` is the part of a problem that an assumption is about. A constant is 'upper' if any larger value is valid too.
  */
 
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
 
 export const scaleInvariant = assumption({
   axis: 'objective',

@@ -1,13 +1,13 @@
 /** Assumptions for Newton's method and cubic regularization. */
 
-import { plainKernels } from '../../../numerics/kernels.js';
-import type { Stream } from '../../../numerics/random.js';
-import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import type { Problem } from '../../problems/problem.js';
-import { dot, sampledPoints, scalars } from './pairs.js';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { floatField as FLOAT } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import type { Problem } from '../../problems/problem.ts';
+import { dot, sampledPoints, scalars } from './pairs.ts';
 
 function gradients(problem: Problem): (x: Float64Array) => Float64Array {
   const f = problem.objective!.float64(plainKernels);

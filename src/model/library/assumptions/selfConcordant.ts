@@ -1,9 +1,9 @@
 /** The assumption of self-concordance, for Newton's method. */
 
-import { plainKernels } from '../../../numerics/kernels.js';
-import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
-import { assumption } from '../../problems/assumption.js';
-import { difference, dot, sampledPoints, scalars } from './pairs.js';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { floatField as FLOAT } from '../../../numerics/spaces/float64.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { difference, dot, sampledPoints, scalars } from './pairs.ts';
 
 export const selfConcordant = assumption({
   axis: 'objective',

@@ -4,9 +4,9 @@
  * implies.
  */
 
-import type { Assumption } from '../../problems/assumption.js';
-import { assumption } from '../../problems/assumption.js';
-import { auditPairs, difference, dot, rounding } from './pairs.js';
+import type { Assumption } from '../../problems/assumption.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { auditPairs, difference, dot, rounding } from './pairs.ts';
 
 const TANGENT = 'f(y) - f(x) - \\langle \\nabla f(x), y - x \\rangle';
 

@@ -1,6 +1,6 @@
 /** The assumption that the objective grows linearly with the distance to its minimizer. */
 
-import { assumption } from '../../problems/assumption.js';
+import { assumption } from '../../problems/assumption.ts';
 
 export const sharp = assumption({
   axis: 'objective',

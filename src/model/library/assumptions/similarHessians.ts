@@ -1,7 +1,7 @@
 /** The assumption that the Hessians of the components f_i stay near their mean. */
 
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
 
 export const similarHessians = assumption({
   axis: 'objective',

@@ -1,9 +1,9 @@
 /** Assumptions on the moments, the tails and the distribution of stochastic gradients. */
 
-import type { Stream } from '../../../numerics/random.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
+import type { Stream } from '../../../numerics/random.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
 
 /** The sample size of the sign test. */
 const DRAWS = 8000;

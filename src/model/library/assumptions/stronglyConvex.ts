@@ -1,7 +1,7 @@
 /** The assumption that the objective is strongly convex. */
 
-import { assumption } from '../../problems/assumption.js';
-import { forEachFunction, implication } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { forEachFunction, implication } from '../../problems/facts.ts';
 
 export const stronglyConvex = assumption({
   axis: 'objective',

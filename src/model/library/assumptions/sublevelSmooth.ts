@@ -1,10 +1,10 @@
 /** Assumptions that only concern the sublevel set of the initial point. */
 
-import { plainKernels } from '../../../numerics/kernels.js';
-import { pow } from '../../../numerics/pow.js';
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
-import { difference, dot, sampledPoints } from './pairs.js';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
+import { difference, dot, sampledPoints } from './pairs.ts';
 
 /** The number of points at which a segment is tested for lying in the sublevel set. */
 const SEGMENT_POINTS = 8;

@@ -1,7 +1,7 @@
 /** The assumption that f is a given piecewise quadratic function, whose derivative has three linear pieces. */
 
-import { assumption } from '../../problems/assumption.js';
-import { sampledPoints } from './pairs.js';
+import { assumption } from '../../problems/assumption.ts';
+import { sampledPoints } from './pairs.ts';
 
 export const threeSlopes = assumption({
   axis: 'objective',

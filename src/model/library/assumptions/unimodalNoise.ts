@@ -1,7 +1,7 @@
 /** The assumption that the gradient noise is symmetric and unimodal, with a statistical test of both properties. */
 
-import { assumption } from '../../problems/assumption.js';
-import { implication } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { implication } from '../../problems/facts.ts';
 
 const DRAWS = 20000;
 /**

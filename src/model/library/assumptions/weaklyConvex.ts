@@ -1,7 +1,7 @@
 /** The assumption that the objective is weakly convex. */
 
-import { assumption } from '../../problems/assumption.js';
-import { forEachFunction } from '../../problems/facts.js';
+import { assumption } from '../../problems/assumption.ts';
+import { forEachFunction } from '../../problems/facts.ts';
 
 export const weaklyConvex = assumption({
   axis: 'objective',

@@ -5,27 +5,27 @@
  * changes, to show that the claim fails for a modified computation.
  */
 
-import { hypotOf, maxOf } from '../../../common/arrays.js';
-import { countWork } from '../../../common/work.js';
-import { parseFormula } from '../../../language/check/formula.js';
-import { compile, freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { sum } from '../../../numerics/means.js';
-import type { Stream, Streams } from '../../../numerics/random.js';
-import { matrices } from '../../../numerics/spaces/matrices.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { slowestMode } from '../../../numerics/spectrum.js';
-import type { CaseSpec } from '../../definitions/caseSpec.js';
-import type { Method } from '../../definitions/method.js';
-import { bindMethod, parameterFormula } from '../../definitions/method.js';
-import { expectInDomain } from '../../definitions/parameterDomains.js';
-import type { Measurements, Observation, ObserveContext } from '../../definitions/theorem.js';
-import type { InstanceGenerator } from '../../problems/generators.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { stepMap } from '../methods/stepMap.js';
-import { apply, stationaryCovariance } from './matrices.js';
-import { expectSmallArrays, type Fields, type Instance, shapeOf } from './shapes.js';
-import { addScaled, product, type Rows } from './vectors.js';
+import { hypotOf, maxOf } from '../../../common/arrays.ts';
+import { countWork } from '../../../common/work.ts';
+import { parseFormula } from '../../../language/check/formula.ts';
+import { compile, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { sum } from '../../../numerics/means.ts';
+import type { Stream, Streams } from '../../../numerics/random.ts';
+import { matrices } from '../../../numerics/spaces/matrices.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { slowestMode } from '../../../numerics/spectrum.ts';
+import type { CaseSpec } from '../../definitions/caseSpec.ts';
+import type { Method } from '../../definitions/method.ts';
+import { bindMethod, parameterFormula } from '../../definitions/method.ts';
+import { expectInDomain } from '../../definitions/parameterDomains.ts';
+import type { Measurements, Observation, ObserveContext } from '../../definitions/theorem.ts';
+import type { InstanceGenerator } from '../../problems/generators.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { stepMap } from '../methods/stepMap.ts';
+import { apply, stationaryCovariance } from './matrices.ts';
+import { expectSmallArrays, type Fields, type Instance, shapeOf } from './shapes.ts';
+import { addScaled, product, type Rows } from './vectors.ts';
 
 /** The second argument of a computation's `run`. */
 export interface ComputationContext<V> extends ObserveContext {
@@ -167,12 +167,12 @@ class Context<V> implements ComputationContext<V> {
   readonly number: ComputationContext<V>['number'];
   readonly machine: ComputationContext<V>['machine'];
   readonly roundingErrors: ComputationContext<V>['roundingErrors'] = {};
+  readonly setup: ProblemSetup;
+  readonly variant: V;
 
-  constructor(
-    { A, streams, parameters, constants, number, machine }: ObserveContext,
-    readonly setup: ProblemSetup,
-    readonly variant: V,
-  ) {
+  constructor({ A, streams, parameters, constants, number, machine }: ObserveContext, setup: ProblemSetup, variant: V) {
+    this.setup = setup;
+    this.variant = variant;
     this.A = A;
     this.streams = streams;
     this.random = streams.of('experiment');

@@ -1,7 +1,7 @@
 /** A computation that compares two runs of a method, for contraction. */
 
-import type { ConfiguredMethod, Method } from '../../definitions/method.js';
-import { computation } from './computation.js';
+import type { ConfiguredMethod, Method } from '../../definitions/method.ts';
+import { computation } from './computation.ts';
 
 const tuned = (method: Method | ConfiguredMethod): ConfiguredMethod =>
   'method' in method ? method : { method, with: {} };

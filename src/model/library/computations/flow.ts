@@ -1,9 +1,9 @@
 /** The Dormand-Prince method for ordinary differential equations. */
 
-import { maxOf } from '../../../common/arrays.js';
-import type { RealVector } from '../../../numerics/means.js';
-import { pow } from '../../../numerics/pow.js';
-import { addScaled } from './vectors.js';
+import { maxOf } from '../../../common/arrays.ts';
+import type { RealVector } from '../../../numerics/means.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { addScaled } from './vectors.ts';
 
 /** The Butcher tableau. `ERROR` is the difference between the weights of order 5 and of order 4. */
 const STAGES = [

@@ -1,10 +1,10 @@
 /** Standard graphs and their mixing matrices. */
 
-import { maxOf } from '../../../common/arrays.js';
-import { mean, type RealVector } from '../../../numerics/means.js';
-import { pow } from '../../../numerics/pow.js';
-import { metropolis } from '../../problems/functions/mixingMatrix.js';
-import { type Rows, singularValues, tabulate } from './vectors.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { mean, type RealVector } from '../../../numerics/means.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { metropolis } from '../../problems/functions/mixingMatrix.ts';
+import { type Rows, singularValues, tabulate } from './vectors.ts';
 
 type Edges = readonly (readonly [number, number])[];
 

@@ -1,9 +1,9 @@
 /** Fully connected networks in float64, with backpropagation. */
 
-import type { RealVector } from '../../../numerics/means.js';
-import type { Stream } from '../../../numerics/random.js';
-import { apply, applyTransposed, outer } from './matrices.js';
-import { addScaled, type Rows, tabulate, unitVarianceDistributions } from './vectors.js';
+import type { RealVector } from '../../../numerics/means.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { apply, applyTransposed, outer } from './matrices.ts';
+import { addScaled, type Rows, tabulate, unitVarianceDistributions } from './vectors.ts';
 
 /** Activation functions with their derivatives. The derivative of ReLU at 0 is 0. @experimental */
 export const activations = {

@@ -1,8 +1,8 @@
 /** Linear algebra in float64 for custom computations. */
 
 import { EigenvalueDecomposition, inverse as inverted, LuDecomposition, Matrix } from 'ml-matrix';
-import type { RealVector } from '../../../numerics/means.js';
-import { dot, type Rows, tabulate } from './vectors.js';
+import type { RealVector } from '../../../numerics/means.ts';
+import { dot, type Rows, tabulate } from './vectors.ts';
 
 const toMatrix = (A: Rows): Matrix => new Matrix(A as number[][]);
 

@@ -1,9 +1,9 @@
 /** Exact expectations by enumeration and quadrature. */
 
-import { countWork } from '../../../common/work.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Stream } from '../../../numerics/random.js';
-import { tabulate } from './vectors.js';
+import { countWork } from '../../../common/work.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { tabulate } from './vectors.ts';
 
 const WORK_PER_ENTRY = 10;
 /** The largest number of sequences that {@link outcomesOrSample} lists. */

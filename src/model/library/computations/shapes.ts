@@ -3,9 +3,9 @@
  * '[-1, 1]^d'. The types below infer the TypeScript type of an instance from the same text.
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { expectSize } from '../../../common/limits.js';
-import { endValue, numberOf, splitList, tableOf } from '../../definitions/parameterRules.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { expectSize } from '../../../common/limits.ts';
+import { endValue, numberOf, splitList, tableOf } from '../../definitions/parameterRules.ts';
 import {
   choice,
   filter,
@@ -15,7 +15,7 @@ import {
   positive,
   real,
   record,
-} from '../../problems/generators.js';
+} from '../../problems/generators.ts';
 
 /** The union of the items in a list such as '1, 2, 3'. */
 type Item<L extends string> = L extends `${infer First}, ${infer Rest}`

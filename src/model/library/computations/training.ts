@@ -1,16 +1,16 @@
 /** Trains small networks in float64 with any method of the library. */
 
-import { compile } from '../../../language/ir/formula.js';
-import type { RealVector } from '../../../numerics/means.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { ConfiguredMethod } from '../../definitions/method.js';
-import { bindMethod, parameterFormula } from '../../definitions/method.js';
-import { expectInDomain } from '../../definitions/parameterDomains.js';
-import type { Objective } from '../../problems/problem.js';
-import { iterates } from '../methods/iterates.js';
-import { layers, type RealActivation } from './layers.js';
-import { meanVector, type Rows } from './vectors.js';
+import { compile } from '../../../language/ir/formula.ts';
+import type { RealVector } from '../../../numerics/means.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { ConfiguredMethod } from '../../definitions/method.ts';
+import { bindMethod, parameterFormula } from '../../definitions/method.ts';
+import { expectInDomain } from '../../definitions/parameterDomains.ts';
+import type { Objective } from '../../problems/problem.ts';
+import { iterates } from '../methods/iterates.ts';
+import { layers, type RealActivation } from './layers.ts';
+import { meanVector, type Rows } from './vectors.ts';
 
 const numbers = (x: readonly Scalar[]): number[] => x as unknown as number[];
 

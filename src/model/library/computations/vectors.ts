@@ -1,12 +1,12 @@
 /** Vectors and matrices in float64 for custom computations. */
 
 import { Matrix, SingularValueDecomposition } from 'ml-matrix';
-import { dot } from '../../../numerics/dot.js';
-import type { RealVector } from '../../../numerics/means.js';
-import type { Stream } from '../../../numerics/random.js';
-import { floatField as FLOAT } from '../../../numerics/spaces/float64.js';
-import { polarFactor } from '../../../numerics/spaces/singularValues.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
+import { dot } from '../../../numerics/dot.ts';
+import type { RealVector } from '../../../numerics/means.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { floatField as FLOAT } from '../../../numerics/spaces/float64.ts';
+import { polarFactor } from '../../../numerics/spaces/singularValues.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
 
 /** A matrix in float64, as a list of rows. @experimental */
 export type Rows = readonly RealVector[];

@@ -1,7 +1,7 @@
 /** The sequence t_k of Nesterov's accelerated method, as a quantity that claims can use. */
 
-import { scalarFunctionOf } from '../../definitions/methodContext.js';
-import { measure } from '../../simulation/define/defineMeasure.js';
+import { scalarFunctionOf } from '../../definitions/methodContext.ts';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /**
  * The weight of accelerated methods: `t_0 = 0` and `t_{k+1} = (1 + sqrt(1 + 4*t_k^2))/2`. It is at least `(k + 1)/2`

@@ -1,6 +1,6 @@
 /** Measures of distance: to the minimizer, to the initial point, and between iterates. */
 
-import { measure } from '../../simulation/define/defineMeasure.js';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /**
  * The distance to the minimizer.

@@ -1,8 +1,8 @@
 /** Measures of the error along each eigenvector of a diagonal quadratic. */
 
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { RunView } from '../../definitions/methodContext.js';
-import { measure } from '../../simulation/define/defineMeasure.js';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { RunView } from '../../definitions/methodContext.ts';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /** The coordinates of x_0 - x*, and of its image under the Hessian. */
 function startError({ space, start, minimizer, oracle }: RunView): { error: Scalar[]; image: Scalar[] } {

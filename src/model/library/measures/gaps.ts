@@ -1,6 +1,6 @@
 /** Measures of suboptimality in function value. */
 
-import { measure } from '../../simulation/define/defineMeasure.js';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /**
  * The optimality gap, where h is 0 unless the problem is composite.

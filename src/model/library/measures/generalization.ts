@@ -3,13 +3,13 @@
  * simulation/setup/training.ts.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { floatField, floatsOf } from '../../../numerics/spaces/float64.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Observer, RunView, Training, TrainingSet } from '../../definitions/methodContext.js';
-import { measure } from '../../simulation/define/defineMeasure.js';
-import { gap } from './gaps.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { floatField, floatsOf } from '../../../numerics/spaces/float64.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Observer, RunView, Training, TrainingSet } from '../../definitions/methodContext.ts';
+import { measure } from '../../simulation/define/defineMeasure.ts';
+import { gap } from './gaps.ts';
 
 function trainingOf({ training }: RunView): Training {
   if (!training) throw new UnsupportedError('the claim is about runs on training sets');

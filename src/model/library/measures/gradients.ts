@@ -1,6 +1,6 @@
 /** Measures of stationarity, and other quantities made of gradients. */
 
-import { measure } from '../../simulation/define/defineMeasure.js';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /**
  * The gradient norm.

@@ -1,6 +1,6 @@
 /** The smallest eigenvalue of the Hessian, as a quantity that claims can use. */
 
-import { measure } from '../../simulation/define/defineMeasure.js';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /**
  * The smallest eigenvalue of the Hessian at the iterate.

@@ -1,6 +1,6 @@
 /** Polyak's step size, as a quantity that claims can use. */
 
-import { measure } from '../../simulation/define/defineMeasure.js';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /**
  * Polyak's step size in the last iteration, with the multiplier c.

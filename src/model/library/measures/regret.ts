@@ -1,6 +1,6 @@
 /** Measures of regret in online learning. */
 
-import { measure } from '../../simulation/define/defineMeasure.js';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /**
  * The regret of the first k rounds against the best fixed decision.

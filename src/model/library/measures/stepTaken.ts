@@ -1,8 +1,8 @@
 /** The step size that a method has chosen, as a quantity that claims can use. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { measure } from '../../simulation/define/defineMeasure.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /**
  * The step size s of the last iteration, for methods that expose it; it is 0 at k = 0.

@@ -1,6 +1,6 @@
 /** Measures of the state of distributed and variance-reduced methods, such as the consensus error. */
 
-import { measure } from '../../simulation/define/defineMeasure.js';
+import { measure } from '../../simulation/define/defineMeasure.ts';
 
 /**
  * The distance of the nodes from consensus.

@@ -1,10 +1,10 @@
 /** Adafactor: RMSProp with a rank-one estimate of each matrix's second moments. */
 
-import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
-import { type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { method } from '../../simulation/define/defineMethod.js';
-import { MATRIX_GRADIENT, pseudocode } from '../pseudocode.js';
+import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.ts';
+import { type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { MATRIX_GRADIENT, pseudocode } from '../pseudocode.ts';
 
 /**
  * Adafactor. It averages `G^2 + eps1` with the decay `1 - (k + 1)^(-power)`, and replaces the average V by the rank-one

@@ -1,6 +1,6 @@
 /** The general first-order method with fixed coefficients, for lower bounds. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /**
  * A method with `x_{k+1} = x_k - sum_i w_ki*∇f(x_i)` and arbitrary fixed weights. In lower bounds, it represents every

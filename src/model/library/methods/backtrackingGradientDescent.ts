@@ -1,8 +1,8 @@
 /** Gradient descent with the Armijo line search. */
 
-import { method } from '../../simulation/define/defineMethod.js';
-import { pseudocode } from '../pseudocode.js';
-import { backtracking } from '../searchDirections.js';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { pseudocode } from '../pseudocode.ts';
+import { backtracking } from '../searchDirections.ts';
 
 /**
  * Gradient descent with the largest step size `eta = s*b^j` such that `f(x - eta*∇f(x)) <= f(x) - c*eta*|∇f(x)|^2`.

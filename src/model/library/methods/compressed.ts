@@ -1,6 +1,6 @@
 /** Methods that communicate compressed gradients. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /**
  * SGD with compressed updates. The compression error e is added to the next update.

@@ -1,7 +1,7 @@
 /** Newton's method with cubic regularization. */
 
-import { method } from '../../simulation/define/defineMethod.js';
-import { pseudocode } from '../pseudocode.js';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { pseudocode } from '../pseudocode.ts';
 
 /**
  * Newton's method with cubic regularization: `x+ = x + argmin_d (<∇f(x), d> + <d, ∇²f(x)*d>/2 + M/6*|d|^3)`.

@@ -1,7 +1,7 @@
 /** Coordinate descent in a fixed cyclic order. */
 
-import { method } from '../../simulation/define/defineMethod.js';
-import { pseudocode } from '../pseudocode.js';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { pseudocode } from '../pseudocode.ts';
 
 /**
  * Cyclic coordinate descent. One iteration applies `x = x - eta*∇_i f(x)` for i = 1, ..., n in turn.

@@ -1,6 +1,6 @@
 /** Methods in which the nodes of a network communicate only with their neighbors. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /** The iterate is the mean of the nodes. */
 const MEAN = 'x+ = mean_i x_i+';

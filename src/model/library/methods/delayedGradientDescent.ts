@@ -1,7 +1,7 @@
 /** Gradient descent and SGD with stale gradients. */
 
-import { method } from '../../simulation/define/defineMethod.js';
-import { pseudocode } from '../pseudocode.js';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { pseudocode } from '../pseudocode.ts';
 
 /**
  * SGD with a fixed delay: `x_{k+1} = x_k - eta*g(x_{k-tau})`, where the iterates before the start equal `x_0`. Without

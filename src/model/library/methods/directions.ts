@@ -1,6 +1,6 @@
 /** Methods that use only the direction of the gradient, such as normalized and sign descent. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /** By default there is no momentum and no weight decay. The decay lambda has the unit of an inverse distance. */
 const where = { beta: '0', lambda: '0' };

@@ -1,10 +1,10 @@
 /** The quasi-Newton methods BFGS and L-BFGS with exact line search. */
 
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { MethodContext, Step } from '../../definitions/methodContext.js';
-import { method } from '../../simulation/define/defineMethod.js';
-import { BFGS_UPDATE, CURVATURE_PAIR, pseudocode, QUASI_NEWTON_STEP } from '../pseudocode.js';
-import { applyInverseHessian, type CurvaturePair } from '../searchDirections.js';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { MethodContext, Step } from '../../definitions/methodContext.ts';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { BFGS_UPDATE, CURVATURE_PAIR, pseudocode, QUASI_NEWTON_STEP } from '../pseudocode.ts';
+import { applyInverseHessian, type CurvaturePair } from '../searchDirections.ts';
 
 const EXACT_STEP = String.raw`${QUASI_NEWTON_STEP}
   t_k = \operatorname*{argmin}_t f(x_k - t H_k \nabla f(x_k))

@@ -1,6 +1,6 @@
 /** The continuous-time limit of gradient descent. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /**
  * The gradient flow `dx/dt = -∇f(x)`, observed at the times `k*tau`.

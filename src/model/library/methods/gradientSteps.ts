@@ -1,6 +1,6 @@
 /** Gradient descent, SGD and their variants without momentum, and Newton's method. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /**
  * Gradient descent.

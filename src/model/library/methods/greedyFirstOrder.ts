@@ -1,6 +1,6 @@
 /** The first-order method with an exact search over the span of its gradients. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /**
  * The greedy first-order method: `x_{k+1}` minimizes f over `x_0 + span(∇f(x_0), ..., ∇f(x_k))`. On quadratics it is

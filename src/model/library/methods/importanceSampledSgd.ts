@@ -1,7 +1,7 @@
 /** SGD that samples the components in proportion to their smoothness. */
 
-import { method } from '../../simulation/define/defineMethod.js';
-import { pseudocode } from '../pseudocode.js';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { pseudocode } from '../pseudocode.ts';
 
 /**
  * SGD with importance sampling. It draws component i with probability proportional to its smoothness `L_i`, and sets

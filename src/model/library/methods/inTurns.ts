@@ -1,7 +1,7 @@
 /** Distributed methods in which the workers update one after the other. */
 
-import { method } from '../../simulation/define/defineMethod.js';
-import { pseudocode } from '../pseudocode.js';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { pseudocode } from '../pseudocode.ts';
 
 /**
  * Round-robin elastic averaging. In one iteration, each worker in turn sets `x_i+ = x_i - eta*∇f(x_i) - al*(x_i - x)`

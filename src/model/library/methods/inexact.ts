@@ -1,6 +1,6 @@
 /** Methods with inexact gradients or directions. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 // d(x) is an approximation of the gradient at x. A theorem bounds its error by an assumption, such as 'relative-error'.
 

@@ -1,12 +1,12 @@
 /** Runs a method on a small problem and returns all its iterates. */
 
-import { seededStreams } from '../../../numerics/random.js';
-import { fieldSpace } from '../../../numerics/spaces/field.js';
-import { matrices, type SquareMatrix } from '../../../numerics/spaces/matrices.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Method } from '../../definitions/method.js';
-import type { MethodContext, Step } from '../../definitions/methodContext.js';
-import type { Objective } from '../../problems/problem.js';
+import { seededStreams } from '../../../numerics/random.ts';
+import { fieldSpace } from '../../../numerics/spaces/field.ts';
+import { matrices, type SquareMatrix } from '../../../numerics/spaces/matrices.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Method } from '../../definitions/method.ts';
+import type { MethodContext, Step } from '../../definitions/methodContext.ts';
+import type { Objective } from '../../problems/problem.ts';
 
 /** An initial point, with an objective or with the Hessian H of the quadratic x'Hx/2. @experimental */
 export type IterationProblem = { readonly start: readonly Scalar[] } & (

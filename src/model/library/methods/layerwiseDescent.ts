@@ -1,7 +1,7 @@
 /** Descent with a normalized step for each layer. */
 
-import { method } from '../../simulation/define/defineMethod.js';
-import { pseudocode } from '../pseudocode.js';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { pseudocode } from '../pseudocode.ts';
 
 /**
  * A variant of LARS without momentum. Each layer `x_i` moves along its normalized stochastic gradient by

@@ -1,8 +1,8 @@
 /** The limited-memory BFGS method. */
 
-import { method } from '../../simulation/define/defineMethod.js';
-import { CURVATURE_PAIR, limitedMemory, pseudocode, QUASI_NEWTON_STEP } from '../pseudocode.js';
-import { applyInverseHessian, backtracking, type CurvaturePair } from '../searchDirections.js';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { CURVATURE_PAIR, limitedMemory, pseudocode, QUASI_NEWTON_STEP } from '../pseudocode.ts';
+import { applyInverseHessian, backtracking, type CurvaturePair } from '../searchDirections.ts';
 
 /**
  * L-BFGS: `x+ = x - t*H*∇f(x)`, where t is halved from 1 until the Armijo condition holds. H is built from the last m

@@ -1,6 +1,6 @@
 /** Momentum methods and accelerated methods. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /**
  * Polyak's heavy-ball method.

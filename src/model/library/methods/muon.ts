@@ -1,13 +1,13 @@
 /** Muon, which orthogonalizes the momentum of each weight matrix. */
 
-import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
-import { type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.js';
-import { newtonSchulz } from '../../../numerics/spaces/newtonSchulz.js';
-import { polarFactor } from '../../../numerics/spaces/singularValues.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { MethodContext, Schedule, Step } from '../../definitions/methodContext.js';
-import { method } from '../../simulation/define/defineMethod.js';
-import { MATRIX_GRADIENT, pseudocode } from '../pseudocode.js';
+import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.ts';
+import { type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.ts';
+import { newtonSchulz } from '../../../numerics/spaces/newtonSchulz.ts';
+import { polarFactor } from '../../../numerics/spaces/singularValues.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { MethodContext, Schedule, Step } from '../../definitions/methodContext.ts';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { MATRIX_GRADIENT, pseudocode } from '../pseudocode.ts';
 
 const muonParameters = {
   eta: ['schedule', 'eta'],

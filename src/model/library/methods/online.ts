@@ -1,6 +1,6 @@
 /** Methods for online convex optimization. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /**
  * Online gradient descent. The loss of the current round is l.

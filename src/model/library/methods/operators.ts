@@ -1,6 +1,6 @@
 /** Methods for monotone operators, games and fixed points. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /**
  * The forward step for an operator A. In a game it is gradient descent-ascent.

@@ -1,10 +1,10 @@
 /** The method OGM-G, and the weights of its momentum terms. */
 
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { MethodContext } from '../../definitions/methodContext.js';
-import { scalarFunctionOf } from '../../definitions/methodContext.js';
-import { method } from '../../simulation/define/defineMethod.js';
-import { pseudocode } from '../pseudocode.js';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { MethodContext } from '../../definitions/methodContext.ts';
+import { scalarFunctionOf } from '../../definitions/methodContext.ts';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { pseudocode } from '../pseudocode.ts';
 
 /**
  * Returns the horizon + 1 weights t_0 = 1 and t_{k+1} = (1 + sqrt(1 + 4 t_k^2))/2. The last one has 8 in place of 4.

@@ -1,7 +1,7 @@
 /** SGD that samples the components without replacement. */
 
-import { method } from '../../simulation/define/defineMethod.js';
-import { pseudocode } from '../pseudocode.js';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { pseudocode } from '../pseudocode.ts';
 
 /**
  * Random reshuffling. One iteration applies `x = x - eta*∇f_i(x)` for every component, in a new random order.

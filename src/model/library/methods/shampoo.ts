@@ -1,10 +1,10 @@
 /** Shampoo, which preconditions the gradient of a matrix from both sides. */
 
-import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
-import { matrices } from '../../../numerics/spaces/matrices.js';
-import { symmetricPower } from '../../../numerics/spaces/singularValues.js';
-import { method } from '../../simulation/define/defineMethod.js';
-import { MATRIX_GRADIENT, pseudocode } from '../pseudocode.js';
+import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.ts';
+import { matrices } from '../../../numerics/spaces/matrices.ts';
+import { symmetricPower } from '../../../numerics/spaces/singularValues.ts';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { MATRIX_GRADIENT, pseudocode } from '../pseudocode.ts';
 
 /**
  * Shampoo: `X+ = X - eta*L^(-1/4)*G*R^(-1/4)` for each matrix X, with `L+ = beta*L + G*G^T` and `R+ = beta*R + G^T*G`.

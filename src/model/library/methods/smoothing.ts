@@ -1,6 +1,6 @@
 /** Methods that seek flat minima by averaging gradients around the iterate. */
 
-import { method } from '../../simulation/define/defineMethod.js';
+import { method } from '../../simulation/define/defineMethod.ts';
 
 /**
  * Low-pass-filter SGD (LPF-SGD) with an isotropic Gaussian filter.

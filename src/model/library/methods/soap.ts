@@ -1,11 +1,11 @@
 /** SOAP, which runs Adam in the eigenbases of Shampoo's preconditioners. */
 
-import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.js';
-import { expectOrder, type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.js';
-import { singularDecomposition } from '../../../numerics/spaces/singularValues.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { method } from '../../simulation/define/defineMethod.js';
-import { MATRIX_GRADIENT, pseudocode } from '../pseudocode.js';
+import { matricesIn, putMatrices } from '../../../numerics/spaces/blocks.ts';
+import { expectOrder, type SquareMatrix as Matrix, matrices } from '../../../numerics/spaces/matrices.ts';
+import { singularDecomposition } from '../../../numerics/spaces/singularValues.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { MATRIX_GRADIENT, pseudocode } from '../pseudocode.ts';
 
 /**
  * A variant of SOAP: Adam with bias correction in the eigenbases of Shampoo's matrices

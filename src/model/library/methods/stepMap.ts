@@ -6,17 +6,17 @@
  * method exposes those vectors by name as its `views`, where 'x-' is the previous x.
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { COUNTER } from '../../../language/ir/build.js';
-import { allStatements, expressionsOf, offsetFrom, references, timeOf } from '../../../language/ir/traverse.js';
-import type { Streams } from '../../../numerics/random.js';
-import { matrices, type SquareMatrix } from '../../../numerics/spaces/matrices.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Method } from '../../definitions/method.js';
-import type { Views } from '../../definitions/methodContext.js';
-import type { Machine } from '../../definitions/theorem.js';
-import type { Oracle } from '../../problems/oracle.js';
-import { viewName } from '../../simulation/compile/updateRule.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { COUNTER } from '../../../language/ir/build.ts';
+import { allStatements, expressionsOf, offsetFrom, references, timeOf } from '../../../language/ir/traverse.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import { matrices, type SquareMatrix } from '../../../numerics/spaces/matrices.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Method } from '../../definitions/method.ts';
+import type { Views } from '../../definitions/methodContext.ts';
+import type { Machine } from '../../definitions/theorem.ts';
+import type { Oracle } from '../../problems/oracle.ts';
+import { viewName } from '../../simulation/compile/updateRule.ts';
 
 /** One step of a method on a quadratic, z -> matrix z + offset. @experimental */
 export interface AffineMap {

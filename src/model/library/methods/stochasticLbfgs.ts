@@ -1,9 +1,9 @@
 /** Variants of L-BFGS that take prescribed step sizes instead of a line search. */
 
-import type { Scalar, Space, Vector } from '../../../numerics/spaces/space.js';
-import { method } from '../../simulation/define/defineMethod.js';
-import { CURVATURE_PAIR, limitedMemory, pseudocode } from '../pseudocode.js';
-import { applyInverseHessian, type CurvaturePair } from '../searchDirections.js';
+import type { Scalar, Space, Vector } from '../../../numerics/spaces/space.ts';
+import { method } from '../../simulation/define/defineMethod.ts';
+import { CURVATURE_PAIR, limitedMemory, pseudocode } from '../pseudocode.ts';
+import { applyInverseHessian, type CurvaturePair } from '../searchDirections.ts';
 
 /** Builds the L-BFGS matrix of the last `memory` pairs. Without a pair, it is `I/L`. */
 function limitedMemoryMatrix(space: Space, memory: number, L: Scalar) {

@@ -1,13 +1,13 @@
 /** Infers the unit of each constant of a condition, and whether it is an upper or a lower bound. */
 
-import type { CheckedCondition } from '../../../language/check/condition.js';
-import { partsOfCondition } from '../../../language/check/condition.js';
-import { UnitInference } from '../../../language/check/unitInference.js';
-import { literal } from '../../../language/ir/build.js';
-import { type Dimension, sameDimension } from '../../../language/ir/dimension.js';
-import { symbolic } from '../../../language/ir/formula.js';
-import type { Expr, ExprOf } from '../../../language/ir/nodes.js';
-import { conjuncts, contains, isApply, rewrite } from '../../../language/ir/traverse.js';
+import type { CheckedCondition } from '../../../language/check/condition.ts';
+import { partsOfCondition } from '../../../language/check/condition.ts';
+import { UnitInference } from '../../../language/check/unitInference.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { type Dimension, sameDimension } from '../../../language/ir/dimension.ts';
+import { symbolic } from '../../../language/ir/formula.ts';
+import type { Expr, ExprOf } from '../../../language/ir/nodes.ts';
+import { conjuncts, contains, isApply, rewrite } from '../../../language/ir/traverse.ts';
 
 /** A condition stays true if an upper bound grows or a lower bound shrinks. Any other constant is exact. */
 export type BoundDirection = 'upper' | 'lower' | 'exact';

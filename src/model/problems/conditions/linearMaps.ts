@@ -5,12 +5,12 @@
  * they show that M is meant as a matrix.
  */
 
-import type { CheckedCondition } from '../../../language/check/condition.js';
-import { mapCondition } from '../../../language/check/condition.js';
-import { apply, literal, magnitude, reference } from '../../../language/ir/build.js';
-import { operation } from '../../../language/ir/formula.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { isApply, isLiteral, isSame } from '../../../language/ir/traverse.js';
+import type { CheckedCondition } from '../../../language/check/condition.ts';
+import { mapCondition } from '../../../language/check/condition.ts';
+import { apply, literal, magnitude, reference } from '../../../language/ir/build.ts';
+import { operation } from '../../../language/ir/formula.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { isApply, isLiteral, isSame } from '../../../language/ir/traverse.ts';
 
 export interface MapCondition {
   readonly map: Variable;

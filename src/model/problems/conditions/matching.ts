@@ -13,13 +13,13 @@
  * formula for a constant.
  */
 
-import { type CheckedCondition, mapCondition } from '../../../language/check/condition.js';
-import { apply, literal, reference, variable } from '../../../language/ir/build.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { isApply, isScalar, isVariable, mentions, rewrite, subexpressions } from '../../../language/ir/traverse.js';
-import * as Q from '../../../numerics/exact/rational.js';
-import * as N from './normalForm.js';
-import { pointsIn } from './targets.js';
+import { type CheckedCondition, mapCondition } from '../../../language/check/condition.ts';
+import { apply, literal, reference, variable } from '../../../language/ir/build.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { isApply, isScalar, isVariable, mentions, rewrite, subexpressions } from '../../../language/ir/traverse.ts';
+import * as Q from '../../../numerics/exact/rational.ts';
+import * as N from './normalForm.ts';
+import { pointsIn } from './targets.ts';
 
 const varying = ({ powers }: N.Monomial) => powers.filter(({ atom }) => !N.isConstant(atom.base));
 export const atomOf = (term: N.Monomial): string => N.productKey(varying(term));

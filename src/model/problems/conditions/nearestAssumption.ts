@@ -1,10 +1,10 @@
 /** Finds the assumption whose definition has the most in common with a formula that matches none. */
 
-import type { CheckedCondition } from '../../../language/check/condition.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isApply, subexpressions } from '../../../language/ir/traverse.js';
-import { type Assumption, conditionAssumption, signature } from '../assumption.js';
-import { oraclesIn, withoutTarget } from './targets.js';
+import type { CheckedCondition } from '../../../language/check/condition.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isApply, subexpressions } from '../../../language/ir/traverse.ts';
+import { type Assumption, conditionAssumption, signature } from '../assumption.ts';
+import { oraclesIn, withoutTarget } from './targets.ts';
 
 /** Lists the oracles and the points in a formula, without the names of the points. */
 function leavesOf(expr: Expr): string[] {

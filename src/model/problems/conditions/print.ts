@@ -1,10 +1,10 @@
 /** Prints a condition as text and as LaTeX. */
 
-import type { CheckedCondition } from '../../../language/check/condition.js';
-import { partsOfCondition } from '../../../language/check/condition.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { latexOf } from '../../../language/print/latex.js';
+import type { CheckedCondition } from '../../../language/check/condition.ts';
+import { partsOfCondition } from '../../../language/check/condition.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { latexOf } from '../../../language/print/latex.ts';
 
 export const conditionText = (condition: CheckedCondition): string =>
   partsOfCondition(condition)

@@ -4,12 +4,12 @@
  * of a function in a formula, such as f(x) or ∇f(x).
  */
 
-import type { CheckedCondition } from '../../../language/check/condition.js';
-import { COMPONENT, mapCondition, partsOfCondition, quantifiedIn } from '../../../language/check/condition.js';
-import { functionNamed } from '../../../language/check/oracleFunctions.js';
-import { NOW, oracle, oracleIndices, reference } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, OracleFunction, Variable } from '../../../language/ir/nodes.js';
-import { isVariable, subexpressions } from '../../../language/ir/traverse.js';
+import type { CheckedCondition } from '../../../language/check/condition.ts';
+import { COMPONENT, mapCondition, partsOfCondition, quantifiedIn } from '../../../language/check/condition.ts';
+import { functionNamed } from '../../../language/check/oracleFunctions.ts';
+import { NOW, oracle, oracleIndices, reference } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, OracleFunction, Variable } from '../../../language/ir/nodes.ts';
+import { isVariable, subexpressions } from '../../../language/ir/traverse.ts';
 
 type Oracle = ExprOf<'oracle'>;
 

@@ -1,8 +1,8 @@
 /** Helpers for writing a function once for all arithmetics. */
 
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field } from '../../../numerics/spaces/space.js';
-import type { FieldFunction, FloatFunction, Objective } from '../problem.js';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field } from '../../../numerics/spaces/space.ts';
+import type { FieldFunction, FloatFunction, Objective } from '../problem.ts';
 
 /**
  * Builds any objective on R^dim from one implementation for all arithmetics, including float64. It is slower than the

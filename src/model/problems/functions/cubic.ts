@@ -1,9 +1,9 @@
 /** A separable function with a Lipschitz Hessian, for testing second-order methods. */
 
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import type { Objective, Problem } from '../problem.js';
-import { generic } from './buildingBlock.js';
-import { dot } from './fieldVectors.js';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import type { Objective, Problem } from '../problem.ts';
+import { generic } from './buildingBlock.ts';
+import { dot } from './fieldVectors.ts';
 
 /**
  * Builds `f(x) = sum_i (curvatures_i/2*x_i^2 + cubic/6*|x_i|^3)`. Its Hessian is Lipschitz with the constant `|cubic|`.

@@ -1,7 +1,7 @@
 /** A quadratic with a diagonal Hessian, as a building block of test problems. */
 
-import { expectLength } from '../expectLength.js';
-import type { Objective } from '../problem.js';
+import { expectLength } from '../expectLength.ts';
+import type { Objective } from '../problem.ts';
 
 /**
  * Builds `f(x) = sum_i spectrum_i/2*(x_i - center_i)^2`. Its L is the largest curvature, and its mu the smallest.

@@ -1,7 +1,7 @@
 /** Operations on vectors that are arrays of scalars in any arithmetic. */
 
-import { innerProduct } from '../../../numerics/spaces/matrices.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+import { innerProduct } from '../../../numerics/spaces/matrices.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
 
 /** Computes the inner product of two vectors in the arithmetic `A`. */
 export const dot = innerProduct;

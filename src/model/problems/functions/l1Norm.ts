@@ -1,6 +1,6 @@
 /** The l1 regularizer with its proximal operator. */
 
-import type { Proximal } from '../problem.js';
+import type { Proximal } from '../problem.ts';
 
 /**
  * Builds `h(x) = weight*|x|_1` in any dimension, for the field `proximal` of a problem. Its proximal step is soft

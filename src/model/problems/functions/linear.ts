@@ -1,7 +1,7 @@
 /** The linear function, as a building block of test problems. */
 
-import type { Objective } from '../problem.js';
-import { dot } from './fieldVectors.js';
+import type { Objective } from '../problem.ts';
+import { dot } from './fieldVectors.ts';
 
 /**
  * Builds `f(x) = <slope, x>`.

@@ -1,9 +1,9 @@
 /** Functions of one variable, from which `ridges` and `separable` build objectives. */
 
-import type { EntrywiseLoop } from '../../../numerics/entrywise.js';
-import { pow } from '../../../numerics/pow.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+import type { EntrywiseLoop } from '../../../numerics/entrywise.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
 
 /** The SIMD loop for coefficient*slope(x), with its numbers. */
 export interface SlopeLoop {

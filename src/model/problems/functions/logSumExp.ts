@@ -1,9 +1,9 @@
 /** The log-sum-exp objective, a smooth approximation of a maximum of linear functions. */
 
-import { clear } from '../../../numerics/kernels.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { countColumns } from '../expectLength.js';
-import type { Objective } from '../problem.js';
+import { clear } from '../../../numerics/kernels.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { countColumns } from '../expectLength.ts';
+import type { Objective } from '../problem.ts';
 
 /**
  * Builds `f(x) = t*log(mean_i exp(<a_i, x>/t))`. If the rows sum to 0, it has the minimum 0 at 0. Its smoothness

@@ -1,8 +1,8 @@
 /** Convex piecewise linear objectives. */
 
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { countColumns, expectLength } from '../expectLength.js';
-import type { Objective } from '../problem.js';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { countColumns, expectLength } from '../expectLength.ts';
+import type { Objective } from '../problem.ts';
 
 /**
  * Builds `f(x) = max_i (<a_i, x> - b_i)`. The subgradient is the first active row, and the Lipschitz constant is

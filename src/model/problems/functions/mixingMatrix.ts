@@ -1,9 +1,9 @@
 /** Builds the mixing matrix of a network, and bounds its spectral gap. */
 
-import { optimizedMatchings } from '../../../numerics/matchings.js';
-import { realEigenvalues } from '../../../numerics/spectrum.js';
-import type { Declared } from '../declaredFacts.js';
-import type { Network } from '../problem.js';
+import { optimizedMatchings } from '../../../numerics/matchings.ts';
+import { realEigenvalues } from '../../../numerics/spectrum.ts';
+import type { Declared } from '../declaredFacts.ts';
+import type { Network } from '../problem.ts';
 
 /** The symbol in `satisfies` must be that of the constant: `mixing(rho)`. */
 type Graph = Declared<Network> & { readonly constants: { readonly rho: number } };

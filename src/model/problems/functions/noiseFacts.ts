@@ -1,7 +1,7 @@
 /** Computes the constants of noise scenarios, rounded in the safe direction. */
 
-import type { Facts } from '../facts.js';
-import type { Problem } from '../problem.js';
+import type { Facts } from '../facts.ts';
+import type { Problem } from '../problem.ts';
 
 /** Increases an upper bound by more than the rounding error of a few operations. */
 export function roundedUp(x: number): number {

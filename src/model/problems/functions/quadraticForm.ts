@@ -1,9 +1,9 @@
 /** Quadratic objectives with a dense Hessian. */
 
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { countColumns, expectLength } from '../expectLength.js';
-import type { Objective } from '../problem.js';
-import { generic } from './buildingBlock.js';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { countColumns, expectLength } from '../expectLength.ts';
+import type { Objective } from '../problem.ts';
+import { generic } from './buildingBlock.ts';
 
 /**
  * Builds `f(x) = <x - center, matrix*(x - center)>/2 + <force, x>`.

@@ -1,10 +1,10 @@
 /** Builds objectives from a function of one variable, applied to linear forms or to coordinates. */
 
-import { clear } from '../../../numerics/kernels.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { countColumns, expectLength } from '../expectLength.js';
-import type { Objective } from '../problem.js';
-import { type Link, square } from './links.js';
+import { clear } from '../../../numerics/kernels.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { countColumns, expectLength } from '../expectLength.ts';
+import type { Objective } from '../problem.ts';
+import { type Link, square } from './links.ts';
 
 /**
  * Builds the sum of ridge functions `f(x) = sum_i weight_i*link(<a_i, x> - b_i)`, such as least squares or logistic

@@ -1,11 +1,11 @@
 /** Composes a function with a Householder reflection, which makes a separable function non-separable. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { expectLength } from '../expectLength.js';
-import type { Objective } from '../problem.js';
-import { dot } from './fieldVectors.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { expectLength } from '../expectLength.ts';
+import type { Objective } from '../problem.ts';
+import { dot } from './fieldVectors.ts';
 
 /**
  * Applies the Householder reflection `x - 2*v*<v, x>/|v|^2` to x in place. Unlike a stored matrix, it is orthogonal to

@@ -1,9 +1,9 @@
 /** Projections onto boxes and the simplex, and linear minimization over them. */
 
-import { maxOf } from '../../../common/arrays.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { expectLength } from '../expectLength.js';
-import type { Problem, Proximal } from '../problem.js';
+import { maxOf } from '../../../common/arrays.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { expectLength } from '../expectLength.ts';
+import type { Problem, Proximal } from '../problem.ts';
 
 /** The feasibility tolerance in ulps. An average of feasible points can be infeasible by rounding. */
 const ULPS = 64;

@@ -1,7 +1,7 @@
 /** Translates an objective. */
 
-import { expectLength } from '../expectLength.js';
-import type { Objective } from '../problem.js';
+import { expectLength } from '../expectLength.ts';
+import type { Objective } from '../problem.ts';
 
 /**
  * Builds `f(x) = piece(x - center)`, which moves the minimizer exactly in every arithmetic.

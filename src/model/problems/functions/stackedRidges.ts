@@ -1,13 +1,13 @@
 /** Stores the components of a generalized linear model as one matrix, which makes SGD on it fast. */
 
-import { countWork } from '../../../common/work.js';
-import { type AddressKernels, type Arena, kernelWork } from '../../../numerics/arena.js';
-import type { Stream } from '../../../numerics/random.js';
-import type { SampledRows } from '../../../numerics/sampledSteps.js';
-import type { FloatVector } from '../../../numerics/spaces/float64.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Objective } from '../problem.js';
-import { square } from './links.js';
+import { countWork } from '../../../common/work.ts';
+import { type AddressKernels, type Arena, kernelWork } from '../../../numerics/arena.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import type { SampledRows } from '../../../numerics/sampledSteps.ts';
+import type { FloatVector } from '../../../numerics/spaces/float64.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Objective } from '../problem.ts';
+import { square } from './links.ts';
 
 type Ridges = NonNullable<Objective['ridges']>;
 
@@ -27,13 +27,12 @@ export class StackedRidges implements SampledRows {
   private readonly stride: number;
   /** The offset and the weight of each function, interleaved. */
   private readonly numbers: Float64Array;
+  private readonly link: Ridges['link'];
+  private readonly dim: number;
 
-  private constructor(
-    private readonly link: Ridges['link'],
-    ridges: readonly Ridges[],
-    private readonly dim: number,
-    arena: Arena,
-  ) {
+  private constructor(link: Ridges['link'], ridges: readonly Ridges[], dim: number, arena: Arena) {
+    this.link = link;
+    this.dim = dim;
     this.count = ridges.length;
     this.kernels = arena.at;
     this.rows = arena.allocate(this.count * dim);

@@ -1,9 +1,9 @@
 /** Weighted sums and means of objectives. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { clear } from '../../../numerics/kernels.js';
-import { expectLength } from '../expectLength.js';
-import type { Objective } from '../problem.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { clear } from '../../../numerics/kernels.ts';
+import { expectLength } from '../expectLength.ts';
+import type { Objective } from '../problem.ts';
 
 /**
  * Builds `f = sum_i weights_i*pieces_i/divisor`. The division is done in the arithmetic of the run, since float64

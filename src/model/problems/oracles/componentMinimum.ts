@@ -4,8 +4,8 @@
  * `kinds` gives the units of the argument and the result, for rescaling (see ../problemPart.ts).
  */
 
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { defineProvidedOracle } from '../oracleDefinition.js';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { defineProvidedOracle } from '../oracleDefinition.ts';
 
 /** The minimum of component i, which need not be attained at x*. */
 export const componentMinimum = defineProvidedOracle<(A: Field, i: number) => Scalar>({

@@ -5,8 +5,8 @@
  * estimation. See ../oracleDefinition.ts.
  */
 
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { defineProvidedOracle } from '../oracleDefinition.js';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { defineProvidedOracle } from '../oracleDefinition.ts';
 
 /** out = argmin_y f_i(y) + ||y - x||^2 / (2 step) for the i-th component; `out` may alias `x`. */
 export const componentProx = defineProvidedOracle<

@@ -1,10 +1,10 @@
 /** The stochastic gradient ∇f_i(x; ξ) of one component, such as the loss of a worker. */
 
-import type { Stream } from '../../../numerics/random.js';
-import type { Scalar, Space, Vector } from '../../../numerics/spaces/space.js';
-import { addNoise } from '../addNoise.js';
-import { type Components, defineOracle, type Evaluated } from '../oracleDefinition.js';
-import { componentMinimum } from './componentMinimum.js';
+import type { Stream } from '../../../numerics/random.ts';
+import type { Scalar, Space, Vector } from '../../../numerics/spaces/space.ts';
+import { addNoise } from '../addNoise.ts';
+import { type Components, defineOracle, type Evaluated } from '../oracleDefinition.ts';
+import { componentMinimum } from './componentMinimum.ts';
 
 type ComponentSampler = (i: number, x: Vector, out: Vector, stream: Stream) => void;
 

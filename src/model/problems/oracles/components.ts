@@ -3,8 +3,8 @@
  * runs, for performance estimation, and for all back ends; see ../oracleDefinition.ts.
  */
 
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { defineOracle, defineOracleValue } from '../oracleDefinition.js';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { defineOracle, defineOracleValue } from '../oracleDefinition.ts';
 
 /** The number of components. */
 export const components = defineOracleValue<number>({

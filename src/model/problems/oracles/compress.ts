@@ -4,7 +4,7 @@
  * `coordinates` is its implementation on concrete problems; see ../oracleDefinition.ts.
  */
 
-import { defineOracle, type Sampler } from '../oracleDefinition.js';
+import { defineOracle, type Sampler } from '../oracleDefinition.ts';
 
 /** out = C(x), the compressed vector; `out` may alias `x`. */
 export const compress = defineOracle<Sampler>({

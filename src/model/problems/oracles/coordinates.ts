@@ -3,8 +3,8 @@
  * and for performance estimation; see ../oracleDefinition.ts.
  */
 
-import type { Vector } from '../../../numerics/spaces/space.js';
-import { defineOracle, defineOracleValue } from '../oracleDefinition.js';
+import type { Vector } from '../../../numerics/spaces/space.ts';
+import { defineOracle, defineOracleValue } from '../oracleDefinition.ts';
 
 /** The number of coordinates or blocks. */
 export const coordinates = defineOracleValue<number>({

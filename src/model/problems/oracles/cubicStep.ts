@@ -4,8 +4,8 @@
  * `kinds` gives the units of the arguments, for rescaling (see ../problemPart.ts).
  */
 
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { defineProvidedOracle } from '../oracleDefinition.js';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { defineProvidedOracle } from '../oracleDefinition.ts';
 
 type CubicStep = (A: Field, x: readonly Scalar[], g: readonly Scalar[], M: Scalar, out: Scalar[]) => void;
 

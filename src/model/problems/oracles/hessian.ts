@@ -1,8 +1,8 @@
 /** Hessian-vector products of quadratics. */
 
-import { pow } from '../../../numerics/pow.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { type BackEndProblem, defineProvidedOracle } from '../oracleDefinition.js';
+import { pow } from '../../../numerics/pow.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { type BackEndProblem, defineProvidedOracle } from '../oracleDefinition.ts';
 
 /** Computes H v for a quadratic as (grad f(stretch v) - grad f(0)) / stretch. */
 function ofGradients({ objective: f, quadratic, space }: BackEndProblem, stretch = 1) {

@@ -3,11 +3,11 @@
  * oracle for simulated runs and for performance estimation; see ../oracleDefinition.ts.
  */
 
-import { unsupportedOperation } from '../../../common/errors.js';
-import type { Stream } from '../../../numerics/random.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { ERRORS, type ErrorKind, errorDirection } from '../errorDirection.js';
-import { defineOracle, type Sampler } from '../oracleDefinition.js';
+import { unsupportedOperation } from '../../../common/errors.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { ERRORS, type ErrorKind, errorDirection } from '../errorDirection.ts';
+import { defineOracle, type Sampler } from '../oracleDefinition.ts';
 
 /** out = a vector near the gradient: its error is bounded in length, not in expectation. */
 export const inexactGradient = defineOracle<Sampler>({

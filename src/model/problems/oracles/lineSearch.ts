@@ -1,8 +1,8 @@
 /** Exact line search. */
 
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { type ConcreteProblem, defineOracle, implementationOf } from '../oracleDefinition.js';
-import { hessian } from './hessian.js';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { type ConcreteProblem, defineOracle, implementationOf } from '../oracleDefinition.ts';
+import { hessian } from './hessian.ts';
 
 type LineSearch = (x: Vector, direction: Vector) => Scalar;
 

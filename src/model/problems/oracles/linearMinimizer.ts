@@ -1,7 +1,7 @@
 /** The linear minimization oracle of the Frank-Wolfe method. A problem with a bounded feasible set may provide it. */
 
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { defineProvidedOracle } from '../oracleDefinition.js';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { defineProvidedOracle } from '../oracleDefinition.ts';
 
 /** Writes a minimizer of <g, s> over the feasible points s into `out`, computed in the arithmetic `A`. */
 export const linearMinimizer = defineProvidedOracle<(A: Field, g: readonly Scalar[], out: Scalar[]) => void>({

@@ -3,9 +3,9 @@
  * for performance estimation; see ../oracleDefinition.ts.
  */
 
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { defineOracle } from '../oracleDefinition.js';
-import { part } from '../problemPart.js';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { defineOracle } from '../oracleDefinition.ts';
+import { part } from '../problemPart.ts';
 
 /** A sequence of convex losses, round t = 0, 1, ...; the best fixed decision in hindsight is known. */
 export interface Losses {

@@ -1,9 +1,9 @@
 /** The oracles for the mixing matrix of a decentralized method. */
 
-import { drawMixingMatrix } from '../../../numerics/matchings.js';
-import type { Stream } from '../../../numerics/random.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { defineOracle, defineOracleValue } from '../oracleDefinition.js';
+import { drawMixingMatrix } from '../../../numerics/matchings.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { defineOracle, defineOracleValue } from '../oracleDefinition.ts';
 
 /** The mixing matrix W. `everywhere` is one implementation for all back ends; see ../oracleDefinition.ts. */
 export const weights = defineOracleValue<readonly (readonly Scalar[])[]>({

@@ -1,8 +1,8 @@
 /** The oracle for Newton directions. */
 
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { defineOracle } from '../oracleDefinition.js';
-import { part } from '../problemPart.js';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { defineOracle } from '../oracleDefinition.ts';
+import { part } from '../problemPart.ts';
 
 /** out = H(x)^-1 g, in any arithmetic. */
 export const newton = part<(A: Field, x: readonly Scalar[], g: readonly Scalar[], out: Scalar[]) => void>([

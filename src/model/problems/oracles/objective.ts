@@ -1,7 +1,7 @@
 /** The oracles for the value and the gradient of the objective. */
 
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { defineOracle } from '../oracleDefinition.js';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { defineOracle } from '../oracleDefinition.ts';
 
 /** f(x) */
 export const value = defineOracle<(x: Vector) => Scalar>({

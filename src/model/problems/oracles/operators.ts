@@ -4,10 +4,10 @@
  * performance estimation; see ../oracleDefinition.ts.
  */
 
-import { unsupportedOperation } from '../../../common/errors.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { defineOracle } from '../oracleDefinition.js';
-import { part } from '../problemPart.js';
+import { unsupportedOperation } from '../../../common/errors.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { defineOracle } from '../oracleDefinition.ts';
+import { part } from '../problemPart.ts';
 
 /**
  * The problem is to find a zero of A or A + B, whose values have the unit of gradients, or a fixed point of the map T.

@@ -5,8 +5,8 @@
  * see ../oracleDefinition.ts.
  */
 
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { defineOracle } from '../oracleDefinition.js';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { defineOracle } from '../oracleDefinition.ts';
 
 /** Returns factor * (f(x) - f*) / ||g||^2 for a (sub)gradient g at x, or 0 if g is 0. */
 export const polyakStep = defineOracle<(x: Vector, g: Vector, factor: Scalar) => Scalar>({

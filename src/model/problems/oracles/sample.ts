@@ -1,8 +1,8 @@
 /** The stochastic gradient oracle. */
 
-import { MissingOracleError } from '../../../common/errors.js';
-import type { SampledRows } from '../../../numerics/sampledSteps.js';
-import { defineOracle, type Sampler } from '../oracleDefinition.js';
+import { MissingOracleError } from '../../../common/errors.ts';
+import type { SampledRows } from '../../../numerics/sampledSteps.ts';
+import { defineOracle, type Sampler } from '../oracleDefinition.ts';
 
 const sampledRows = new WeakMap<Sampler, SampledRows>();
 

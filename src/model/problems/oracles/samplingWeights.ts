@@ -4,8 +4,8 @@
  * The `kinds` 'fixed' say that the argument and the result do not change when the problem is rescaled.
  */
 
-import type { Field } from '../../../numerics/spaces/space.js';
-import { defineProvidedOracle } from '../oracleDefinition.js';
+import type { Field } from '../../../numerics/spaces/space.ts';
+import { defineProvidedOracle } from '../oracleDefinition.ts';
 
 /** The integer weight of component i for importance sampling, proportional to its smoothness constant. */
 export const samplingWeight = defineProvidedOracle<(A: Field, i: number) => number>({

@@ -4,8 +4,8 @@
  * `kinds` gives the units of the arguments, for rescaling (see ../problemPart.ts).
  */
 
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { defineProvidedOracle } from '../oracleDefinition.js';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { defineProvidedOracle } from '../oracleDefinition.ts';
 
 /**
  * out = argmin <g, s> over the unit ball of the problem's norm, so that -<g, s> is the dual norm of g. This is the

@@ -5,9 +5,9 @@
  * ../oracleDefinition.ts.
  */
 
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { defineOracle, implementationOf } from '../oracleDefinition.js';
-import { hessian } from './hessian.js';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { defineOracle, implementationOf } from '../oracleDefinition.ts';
+import { hessian } from './hessian.ts';
 
 /** A direction counts as linearly dependent if conjugation leaves at most this many ulps of its curvature. */
 const DEPENDENT = 1e6;

@@ -3,13 +3,13 @@
  * not in simulated runs (`coordinates`); see ../oracleDefinition.ts.
  */
 
-import { hypotOf } from '../../../common/arrays.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Stream } from '../../../numerics/random.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { defineOracle, type Evaluated, type SumToMinimize } from '../oracleDefinition.js';
-import { losses } from './losses.js';
-import { proximal } from './proximal.js';
+import { hypotOf } from '../../../common/arrays.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { defineOracle, type Evaluated, type SumToMinimize } from '../oracleDefinition.ts';
+import { losses } from './losses.ts';
+import { proximal } from './proximal.ts';
 
 /** Marks an oracle that no concrete problem provides. */
 const nowhere = (): undefined => undefined;

@@ -1,12 +1,12 @@
 /** The help for a formula that is refused as an assumption. */
 
-import type { Notation } from '../../../language/ir/nodes.js';
-import { allNodes, bareName, type Node } from '../../../language/syntax/ast.js';
-import { isLatex } from '../../../language/syntax/lexer.js';
-import { type Help, replacing, spanText } from '../../../language/syntax/source.js';
-import { type Relation, sidesOf } from '../formulas/relations.js';
-import { symbolOf } from '../formulas/scalars.js';
-import { isMoment } from './closedFormula.js';
+import type { Notation } from '../../../language/ir/nodes.ts';
+import { allNodes, bareName, type Node } from '../../../language/syntax/ast.ts';
+import { isLatex } from '../../../language/syntax/lexer.ts';
+import { type Help, replacing, spanText } from '../../../language/syntax/source.ts';
+import { type Relation, sidesOf } from '../formulas/relations.ts';
+import { symbolOf } from '../formulas/scalars.ts';
+import { isMoment } from './closedFormula.ts';
 
 const SUPPORTED =
   'An assumption is a property such as smooth(L) or lipschitz(G)@h, or a formula for all x and y. A condition on one iteration follows the claim, after "when".';

@@ -3,21 +3,21 @@
  * symbols.
  */
 
-import { GREEK } from '../../../common/greek.js';
-import { ownValue } from '../../../common/records.js';
-import { offsetOf } from '../../../language/check/targets.js';
-import { reference, variable } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isNonNegative } from '../../../language/ir/signs.js';
-import { references } from '../../../language/ir/traverse.js';
-import { allNodes, type Node } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { fail, type Source, wholeSpan } from '../../../language/syntax/source.js';
-import { splitList } from '../../definitions/parameterRules.js';
-import { assumptions as library } from '../../library/assumptions.js';
-import { closureOfNames } from '../../problems/facts.js';
-import type { DefaultId } from '../fields/defaults.js';
-import { checkNumbers, printed, solveFor } from '../formulas/scalars.js';
+import { GREEK } from '../../../common/greek.ts';
+import { ownValue } from '../../../common/records.ts';
+import { offsetOf } from '../../../language/check/targets.ts';
+import { reference, variable } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isNonNegative } from '../../../language/ir/signs.ts';
+import { references } from '../../../language/ir/traverse.ts';
+import { allNodes, type Node } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { fail, type Source, wholeSpan } from '../../../language/syntax/source.ts';
+import { splitList } from '../../definitions/parameterRules.ts';
+import { assumptions as library } from '../../library/assumptions.ts';
+import { closureOfNames } from '../../problems/facts.ts';
+import type { DefaultId } from '../fields/defaults.ts';
+import { checkNumbers, printed, solveFor } from '../formulas/scalars.ts';
 
 /** A property with a formula for each of its constants. */
 export interface Property {
@@ -134,11 +134,10 @@ export class Constants {
   /** The names of the constants, and of the author's symbols in them. */
   readonly names: Set<string>;
   private readonly byFormula = new Map<string, string>();
+  private readonly setting: ConstantSetting;
 
-  constructor(
-    properties: readonly Property[],
-    private readonly setting: ConstantSetting,
-  ) {
+  constructor(properties: readonly Property[], setting: ConstantSetting) {
+    this.setting = setting;
     this.names = new Set(
       properties.flatMap(({ constants }) => constants.flatMap((constant) => plainName(constant) ?? [])),
     );

@@ -4,14 +4,14 @@
  * cites it by its text.
  */
 
-import { contains, isApply, isScalar } from '../../../language/ir/traverse.js';
-import { isLatex } from '../../../language/syntax/lexer.js';
-import type { Source, Span } from '../../../language/syntax/source.js';
-import { conditionsOf } from '../../problems/assumption.js';
-import { match } from '../../problems/conditions/matching.js';
-import { pointsIn } from '../../problems/conditions/targets.js';
-import type { Property } from './assumptions.js';
-import { inStandardSymbols } from './splitAssumptions.js';
+import { contains, isApply, isScalar } from '../../../language/ir/traverse.ts';
+import { isLatex } from '../../../language/syntax/lexer.ts';
+import type { Source, Span } from '../../../language/syntax/source.ts';
+import { conditionsOf } from '../../problems/assumption.ts';
+import { match } from '../../problems/conditions/matching.ts';
+import { pointsIn } from '../../problems/conditions/targets.ts';
+import type { Property } from './assumptions.ts';
+import { inStandardSymbols } from './splitAssumptions.ts';
 
 /** For the text of each such formula, the number of named assumptions before it. */
 export type CitedFormulas = ReadonlyMap<string, number>;

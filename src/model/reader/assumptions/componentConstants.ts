@@ -1,12 +1,12 @@
 /** Reads a constant for each component: `L_i-smooth@each` with `L = 1/n*sum_{i=1}^n L_i` or `L = max_i L_i`. */
 
-import { ownValue } from '../../../common/records.js';
-import { offsetOf } from '../../../language/check/targets.js';
-import { allNodes, bareName, type Node, ungrouped } from '../../../language/syntax/ast.js';
-import { fail, spanText } from '../../../language/syntax/source.js';
-import { type Relation, sidesOf } from '../formulas/relations.js';
-import { checkNumbers, printed, symbolOf } from '../formulas/scalars.js';
-import type { Property } from './assumptions.js';
+import { ownValue } from '../../../common/records.ts';
+import { offsetOf } from '../../../language/check/targets.ts';
+import { allNodes, bareName, type Node, ungrouped } from '../../../language/syntax/ast.ts';
+import { fail, spanText } from '../../../language/syntax/source.ts';
+import { type Relation, sidesOf } from '../formulas/relations.ts';
+import { checkNumbers, printed, symbolOf } from '../formulas/scalars.ts';
+import type { Property } from './assumptions.ts';
 
 /**
  * For a property of each component: the equivalent assumption whose constant is the mean or the extreme of their

@@ -1,9 +1,9 @@
 /** Requires a method on a finite sum to say which function each stochastic gradient estimates: f or a component f_i. */
 
-import { sampledComponent } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isQuery } from '../../../language/ir/traverse.js';
-import { fail, spanText } from '../../../language/syntax/source.js';
+import { sampledComponent } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isQuery } from '../../../language/ir/traverse.ts';
+import { fail, spanText } from '../../../language/syntax/source.ts';
 
 /**
  * @param parts - All subexpressions of the method.

@@ -7,9 +7,9 @@
  * The weighted sum of squares is rewritten as `LTotal*|y - x|^2`, only to find its class by the usual matching.
  */
 
-import { offsetOf } from '../../../language/check/targets.js';
-import { DIMENSION } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
+import { offsetOf } from '../../../language/check/targets.ts';
+import { DIMENSION } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
 import {
   allNodes,
   bareName,
@@ -19,12 +19,12 @@ import {
   nameNode,
   replaceNodes,
   ungrouped,
-} from '../../../language/syntax/ast.js';
-import { fail } from '../../../language/syntax/source.js';
-import { conditionsOf } from '../../problems/assumption.js';
-import { match } from '../../problems/conditions/matching.js';
-import { expanded, isPositive, ONE, sumKey } from '../../problems/conditions/normalForm.js';
-import type { Property } from './assumptions.js';
+} from '../../../language/syntax/ast.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { conditionsOf } from '../../problems/assumption.ts';
+import { match } from '../../problems/conditions/matching.ts';
+import { expanded, isPositive, ONE, sumKey } from '../../problems/conditions/normalForm.ts';
+import type { Property } from './assumptions.ts';
 
 export const LABEL = 'total';
 

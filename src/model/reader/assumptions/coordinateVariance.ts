@@ -6,10 +6,10 @@
  * The square of a vector is entrywise. `closedFormula.ts` then decides what the two vectors are.
  */
 
-import { offsetOf } from '../../../language/check/targets.js';
-import { DIMENSION } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isApply } from '../../../language/ir/traverse.js';
+import { offsetOf } from '../../../language/check/targets.ts';
+import { DIMENSION } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isApply } from '../../../language/ir/traverse.ts';
 import {
   allNodes,
   bareName,
@@ -19,13 +19,13 @@ import {
   nameNode,
   replaceNodes,
   ungrouped,
-} from '../../../language/syntax/ast.js';
-import { fail, type Span } from '../../../language/syntax/source.js';
-import { isExpectation, type Relation, sidesOf } from '../formulas/relations.js';
-import { printed } from '../formulas/scalars.js';
-import type { Property } from './assumptions.js';
-import { isMoment } from './closedFormula.js';
-import { totalDeviation } from './coordinateConstants.js';
+} from '../../../language/syntax/ast.ts';
+import { fail, type Span } from '../../../language/syntax/source.ts';
+import { isExpectation, type Relation, sidesOf } from '../formulas/relations.ts';
+import { printed } from '../formulas/scalars.ts';
+import type { Property } from './assumptions.ts';
+import { isMoment } from './closedFormula.ts';
+import { totalDeviation } from './coordinateConstants.ts';
 
 const HINT = 'Assume unbiased and E[(∇f(x; ξ)[i] - ∇f(x)[i])^2] <= sigma^2, i = 1..d, or the same with sigma_i^2.';
 

@@ -2,31 +2,33 @@
  * Reads where a point lies, and at which points an assumption holds. The only sets are the space and the feasible set.
  */
 
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import type { Expr, ExprOf, UpdateRule } from '../../../language/ir/nodes.js';
-import type { Recognition } from '../../../language/ir/statement.js';
-import { isInitial, isQuery, targetsOf } from '../../../language/ir/traverse.js';
-import { allNodes, type NodeOf, type StatementNode } from '../../../language/syntax/ast.js';
-import { fail, replacing, type Span, spanText } from '../../../language/syntax/source.js';
-import { tokenize } from '../../../language/syntax/tokenStream.js';
-import { headOf, sidesOf } from '../formulas/relations.js';
-import { arbitraryStart } from '../methodLines/trees.js';
-import type { ParsedTheorem } from '../sorting/parse.js';
-import { partsOf } from './implied.js';
-import { FEASIBLE_SETS, ON_SET, type Qualifiers } from './qualifiers.js';
-import type { RecognizedFormula } from './writtenOut.js';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import type { Expr, ExprOf, UpdateRule } from '../../../language/ir/nodes.ts';
+import type { Recognition } from '../../../language/ir/statement.ts';
+import { isInitial, isQuery, targetsOf } from '../../../language/ir/traverse.ts';
+import { allNodes, type NodeOf, type StatementNode } from '../../../language/syntax/ast.ts';
+import { fail, replacing, type Span, spanText } from '../../../language/syntax/source.ts';
+import { tokenize } from '../../../language/syntax/tokenStream.ts';
+import { headOf, sidesOf } from '../formulas/relations.ts';
+import { arbitraryStart } from '../methodLines/trees.ts';
+import type { ParsedTheorem } from '../sorting/parse.ts';
+import { partsOf } from './implied.ts';
+import { FEASIBLE_SETS, ON_SET, type Qualifiers } from './qualifiers.ts';
+import type { RecognizedFormula } from './writtenOut.ts';
 
 /** What a recognition adds to the name of its class in "Read as". */
 export type QualifiedRecognition = Omit<Recognition, 'tested'> & { readonly qualifier: string };
 
 export class Domains {
   private readonly calls: ExprOf<'oracle'>[];
+  private readonly parsed: ParsedTheorem;
+  private readonly rule: UpdateRule | undefined;
+  private readonly isConstrained: boolean;
 
-  constructor(
-    private readonly parsed: ParsedTheorem,
-    private readonly rule: UpdateRule | undefined,
-    private readonly isConstrained: boolean,
-  ) {
+  constructor(parsed: ParsedTheorem, rule: UpdateRule | undefined, isConstrained: boolean) {
+    this.parsed = parsed;
+    this.rule = rule;
+    this.isConstrained = isConstrained;
     this.calls = rule ? partsOf(rule).filter((part) => part.op === 'oracle') : [];
   }
 

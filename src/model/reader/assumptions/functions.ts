@@ -3,14 +3,14 @@
  * `f ∈ F_L`.
  */
 
-import { ownValue } from '../../../common/records.js';
-import { offsetOf } from '../../../language/check/targets.js';
-import { GenericValues } from '../../../language/ir/genericValues.js';
-import { allNodes, bareName, childNodes, type Node, ungrouped } from '../../../language/syntax/ast.js';
-import { fail, type Span } from '../../../language/syntax/source.js';
-import { isExpectation, type Relation } from '../formulas/relations.js';
-import { checkNumbers } from '../formulas/scalars.js';
-import type { Property } from './assumptions.js';
+import { ownValue } from '../../../common/records.ts';
+import { offsetOf } from '../../../language/check/targets.ts';
+import { GenericValues } from '../../../language/ir/genericValues.ts';
+import { allNodes, bareName, childNodes, type Node, ungrouped } from '../../../language/syntax/ast.ts';
+import { fail, type Span } from '../../../language/syntax/source.ts';
+import { isExpectation, type Relation } from '../formulas/relations.ts';
+import { checkNumbers } from '../formulas/scalars.ts';
+import type { Property } from './assumptions.ts';
 
 export interface ObjectiveStructure {
   /** The relations that are left. */

@@ -1,11 +1,11 @@
 /** Reads the bounds on the Hessian in the semidefinite order, which are equivalent to classes of the library. */
 
-import { literal } from '../../../language/ir/build.js';
-import { isLiteral } from '../../../language/ir/traverse.js';
-import { childNodes, type NodeOf } from '../../../language/syntax/ast.js';
-import { checkNumbers, printed, symbolOf, symbolsIn } from '../formulas/scalars.js';
-import { consequencesOf, type Property } from './assumptions.js';
-import { isSameNode, STANDARD_SYMBOLS, standard } from './closedFormula.js';
+import { literal } from '../../../language/ir/build.ts';
+import { isLiteral } from '../../../language/ir/traverse.ts';
+import { childNodes, type NodeOf } from '../../../language/syntax/ast.ts';
+import { checkNumbers, printed, symbolOf, symbolsIn } from '../formulas/scalars.ts';
+import { consequencesOf, type Property } from './assumptions.ts';
+import { isSameNode, STANDARD_SYMBOLS, standard } from './closedFormula.ts';
 
 /** Stands for `∇²f(x) ⪯ LI` until the lower bound on the curvature is known. */
 const UPPER_CURVATURE = 'upper curvature';

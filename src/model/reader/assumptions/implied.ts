@@ -24,28 +24,28 @@
  * with biased noise.
  */
 
-import { proximalFactors, summandNames } from '../../../language/check/calls.js';
-import { checkMeasureAlone } from '../../../language/check/measure.js';
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import { splitIndexSuffix } from '../../../language/check/references.js';
-import type { ExplicitRule } from '../../../language/check/shorthands.js';
-import { offsetOf } from '../../../language/check/targets.js';
-import { reference, variable } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Notation, UpdateRule } from '../../../language/ir/nodes.js';
-import { allStatements, expressionsOf, isQuery, subexpressions } from '../../../language/ir/traverse.js';
-import { allNodes, bareName, type Node } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { adding, fail, type Span, spanText } from '../../../language/syntax/source.js';
-import { OF_OPERATORS } from '../../library/interpolation.js';
-import { conditionAssumption, isCondition, requirement } from '../../problems/assumption.js';
-import type { DefaultId } from '../fields/defaults.js';
-import { isRandomQuantity } from '../formulas/relations.js';
-import { printed } from '../formulas/scalars.js';
-import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.js';
-import { consequencesOf, mayBeNoise, type Property } from './assumptions.js';
-import { isVariance } from './closedFormula.js';
-import { expectClearSamples } from './componentSamples.js';
-import { solutionKind } from './oracleRoles.js';
+import { proximalFactors, summandNames } from '../../../language/check/calls.ts';
+import { checkMeasureAlone } from '../../../language/check/measure.ts';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import { splitIndexSuffix } from '../../../language/check/references.ts';
+import type { ExplicitRule } from '../../../language/check/shorthands.ts';
+import { offsetOf } from '../../../language/check/targets.ts';
+import { reference, variable } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Notation, UpdateRule } from '../../../language/ir/nodes.ts';
+import { allStatements, expressionsOf, isQuery, subexpressions } from '../../../language/ir/traverse.ts';
+import { allNodes, bareName, type Node } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { adding, fail, type Span, spanText } from '../../../language/syntax/source.ts';
+import { OF_OPERATORS } from '../../library/interpolation.ts';
+import { conditionAssumption, isCondition, requirement } from '../../problems/assumption.ts';
+import type { DefaultId } from '../fields/defaults.ts';
+import { isRandomQuantity } from '../formulas/relations.ts';
+import { printed } from '../formulas/scalars.ts';
+import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.ts';
+import { consequencesOf, mayBeNoise, type Property } from './assumptions.ts';
+import { isVariance } from './closedFormula.ts';
+import { expectClearSamples } from './componentSamples.ts';
+import { solutionKind } from './oracleRoles.ts';
 
 /** Assumptions that define x*. */
 const DEFINE_MINIMIZER = [

@@ -1,12 +1,12 @@
 /** Infers what the operators and proximal steps of a method denote, where their names do not determine it. */
 
-import { proximalNames } from '../../../language/check/calls.js';
-import { functionNamed } from '../../../language/check/oracleFunctions.js';
-import type { Notation } from '../../../language/ir/nodes.js';
-import { allNodes, type Node } from '../../../language/syntax/ast.js';
-import { sidesOf } from '../formulas/relations.js';
-import type { ParsedTheorem } from '../sorting/parse.js';
-import type { Property } from './assumptions.js';
+import { proximalNames } from '../../../language/check/calls.ts';
+import { functionNamed } from '../../../language/check/oracleFunctions.ts';
+import type { Notation } from '../../../language/ir/nodes.ts';
+import { allNodes, type Node } from '../../../language/syntax/ast.ts';
+import { sidesOf } from '../formulas/relations.ts';
+import type { ParsedTheorem } from '../sorting/parse.ts';
+import type { Property } from './assumptions.ts';
 
 const MONOTONE = ['monotone', 'strongly-monotone', 'cocoercive', 'skew'];
 

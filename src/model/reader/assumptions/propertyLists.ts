@@ -1,14 +1,14 @@
 /** Reads a list of named assumptions, such as `convex, L-smooth` or `each f_i is convex and L-smooth`. */
 
-import type { Suggestion } from '../../../common/edits.js';
-import { ownValue } from '../../../common/records.js';
-import { bareName, type NameNode, type Node } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { fail, replacing, type Source, type Span, spanText, wholeSpan } from '../../../language/syntax/source.js';
-import { splitList } from '../../definitions/parameterRules.js';
-import { assumptions as library } from '../../library/assumptions.js';
-import { type Property, parseProperty, propertyNamed } from './assumptions.js';
-import { type Qualifiers, splitQualifiers } from './qualifiers.js';
+import type { Suggestion } from '../../../common/edits.ts';
+import { ownValue } from '../../../common/records.ts';
+import { bareName, type NameNode, type Node } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { fail, replacing, type Source, type Span, spanText, wholeSpan } from '../../../language/syntax/source.ts';
+import { splitList } from '../../definitions/parameterRules.ts';
+import { assumptions as library } from '../../library/assumptions.ts';
+import { type Property, parseProperty, propertyNamed } from './assumptions.ts';
+import { type Qualifiers, splitQualifiers } from './qualifiers.ts';
 
 export interface NamedAssumption {
   readonly assumption: Property | string;

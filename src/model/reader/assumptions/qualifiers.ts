@@ -1,6 +1,6 @@
 /** The words that restrict an assumption, as in `pl(mu) on the feasible set`. */
 
-import type { Source } from '../../../language/syntax/source.js';
+import type { Source } from '../../../language/syntax/source.ts';
 
 /** How an assumption differs from its class. */
 export interface Qualifiers {

@@ -1,14 +1,14 @@
 /** Rejects a proximal step on f alone that the engines could only take on f + h, or over the feasible set. */
 
-import type { Expr } from '../../../language/ir/nodes.js';
-import { hiddenProximalSteps } from '../../../language/ir/rewrites.js';
-import { isQuery, subexpressions } from '../../../language/ir/traverse.js';
-import { fail, replacing } from '../../../language/syntax/source.js';
-import { tokenize } from '../../../language/syntax/tokenStream.js';
-import { formulasOf, partsOfKind } from '../../definitions/parts.js';
-import { allClaims, type Theorem } from '../../definitions/theorem.js';
-import { consequencesOf } from './assumptions.js';
-import { SET_ASSUMPTIONS } from './implied.js';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { hiddenProximalSteps } from '../../../language/ir/rewrites.ts';
+import { isQuery, subexpressions } from '../../../language/ir/traverse.ts';
+import { fail, replacing } from '../../../language/syntax/source.ts';
+import { tokenize } from '../../../language/syntax/tokenStream.ts';
+import { formulasOf, partsOfKind } from '../../definitions/parts.ts';
+import { allClaims, type Theorem } from '../../definitions/theorem.ts';
+import { consequencesOf } from './assumptions.ts';
+import { SET_ASSUMPTIONS } from './implied.ts';
 
 const isStepOnObjectiveAlone = (part: Expr): boolean =>
   isQuery(part, 'prox') && part.of!.role === 'objective' && part.indexCount === 0 && !part.of!.plus;

@@ -6,8 +6,8 @@
  * same meaning, so a proof of one is a proof of the statement.
  */
 
-import { BoundlabError } from '../../../common/errors.js';
-import { namingOnly } from './namedAssumptions.js';
+import { BoundlabError } from '../../../common/errors.ts';
+import { namingOnly } from './namedAssumptions.ts';
 
 /** The number of readings doubles with each formula. */
 const MAX_FORMULAS = 6;

@@ -1,9 +1,9 @@
 /** Decides what the names in an assumption stand for, from the method and the other hypotheses of the theorem. */
 
-import { GRADIENT_NAMES, SAMPLE_ORACLE, sequenceKey } from '../../../language/check/samples.js';
-import { type ExplicitRule, explicitRule } from '../../../language/check/shorthands.js';
-import { flattened, operandNodes, scriptsOf, targetNodes } from '../../../language/check/targets.js';
-import { sampledComponent } from '../../../language/ir/build.js';
+import { GRADIENT_NAMES, SAMPLE_ORACLE, sequenceKey } from '../../../language/check/samples.ts';
+import { type ExplicitRule, explicitRule } from '../../../language/check/shorthands.ts';
+import { flattened, operandNodes, scriptsOf, targetNodes } from '../../../language/check/targets.ts';
+import { sampledComponent } from '../../../language/ir/build.ts';
 import {
   allNodes,
   bareName,
@@ -12,21 +12,24 @@ import {
   type NodeOf,
   type StatementNode,
   ungrouped,
-} from '../../../language/syntax/ast.js';
-import { PRIMED } from '../../../language/syntax/tokenStream.js';
-import { headOf, isPointMembership, type Relation } from '../formulas/relations.js';
-import type { ParsedTheorem } from '../sorting/parse.js';
-import { isSameNode, type OracleCall, type Vocabulary } from './closedFormula.js';
-import { hasRounds, partsOf } from './implied.js';
+} from '../../../language/syntax/ast.ts';
+import { PRIMED } from '../../../language/syntax/tokenStream.ts';
+import { headOf, isPointMembership, type Relation } from '../formulas/relations.ts';
+import type { ParsedTheorem } from '../sorting/parse.ts';
+import { isSameNode, type OracleCall, type Vocabulary } from './closedFormula.ts';
+import { hasRounds, partsOf } from './implied.ts';
 
 /** The letters that are points without a quantifier, next to that of the iterate. */
 export const POINT_LETTERS: readonly string[] = [...'xyzuvw'];
 
 export class TheoremSymbols {
-  constructor(
-    private readonly parsed: ParsedTheorem,
-    readonly isFunction: (name: string) => boolean,
-  ) {}
+  private readonly parsed: ParsedTheorem;
+  readonly isFunction: (name: string) => boolean;
+
+  constructor(parsed: ParsedTheorem, isFunction: (name: string) => boolean) {
+    this.parsed = parsed;
+    this.isFunction = isFunction;
+  }
 
   /** If the roles do not name it, it is the first variable at which the method queries a function. */
   private get iterate(): string {

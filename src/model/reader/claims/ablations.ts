@@ -3,24 +3,24 @@
  * the claim must then fail. Its key (`drops`) names the dropped hypotheses.
  */
 
-import { BoundlabError, DefinitionError } from '../../../common/errors.js';
-import { withoutUndefined } from '../../../common/records.js';
-import { checkFields } from '../../../common/validateFields.js';
-import { literal, variable } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { BoundMethod } from '../../definitions/method.js';
-import { splitList } from '../../definitions/parameterRules.js';
-import type { Ablation, DeclaredCase } from '../../definitions/theorem.js';
-import { normalizedNames } from '../fields/declarations.js';
-import { type AblationSpec, type ClaimSpec, type Rules, WITHOUT_FIELDS } from '../fields/theoremSpec.js';
-import { checkHypotheses, constantFormula, parameterNames, readRule, type Setting } from '../hypotheses/hypotheses.js';
-import { declareNames } from '../hypotheses/names.js';
-import { parseDefinitions } from '../methodLines/trees.js';
-import { otherMethod } from '../runs/method.js';
-import { longRunComputation } from '../subjects/asymptotics.js';
-import { complete } from '../symbols/completeTheorem.js';
-import { namedSystemOf } from '../system/namedSystem.js';
+import { BoundlabError, DefinitionError } from '../../../common/errors.ts';
+import { withoutUndefined } from '../../../common/records.ts';
+import { checkFields } from '../../../common/validateFields.ts';
+import { literal, variable } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { BoundMethod } from '../../definitions/method.ts';
+import { splitList } from '../../definitions/parameterRules.ts';
+import type { Ablation, DeclaredCase } from '../../definitions/theorem.ts';
+import { normalizedNames } from '../fields/declarations.ts';
+import { type AblationSpec, type ClaimSpec, type Rules, WITHOUT_FIELDS } from '../fields/theoremSpec.ts';
+import { checkHypotheses, constantFormula, parameterNames, readRule, type Setting } from '../hypotheses/hypotheses.ts';
+import { declareNames } from '../hypotheses/names.ts';
+import { parseDefinitions } from '../methodLines/trees.ts';
+import { otherMethod } from '../runs/method.ts';
+import { longRunComputation } from '../subjects/asymptotics.ts';
+import { complete } from '../symbols/completeTheorem.ts';
+import { namedSystemOf } from '../system/namedSystem.ts';
 import {
   type CheckedTheorem,
   checkClaims,
@@ -28,8 +28,8 @@ import {
   type NamedClaim,
   variablesIn,
   withAccuracy,
-} from './checkClaims.js';
-import { readTestCase } from './testCases.js';
+} from './checkClaims.ts';
+import { readTestCase } from './testCases.ts';
 
 /**
  * @param tight - The theorem's test cases. One of them must refute an ablation that has no counterexample of its own.

@@ -5,16 +5,16 @@
  * any constant. A claim with an `accuracy` eps instead bounds the number of iterations, as in O(1/eps).
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import type { CheckedClaim } from '../../../language/check/claim.js';
-import { apply, literal, NOW } from '../../../language/ir/build.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { substitute, summands } from '../../../language/ir/traverse.js';
-import type { AsymptoticClaim, Claim } from '../../definitions/claim.js';
-import { declaredStanding } from '../../definitions/standing.js';
-import type { Requirement } from '../../problems/assumption.js';
-import { CLAIM_FIELDS, type ClaimSpec, type Rules } from '../fields/theoremSpec.js';
-import type { ClaimReader } from './claims.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import type { CheckedClaim } from '../../../language/check/claim.ts';
+import { apply, literal, NOW } from '../../../language/ir/build.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { substitute, summands } from '../../../language/ir/traverse.ts';
+import type { AsymptoticClaim, Claim } from '../../definitions/claim.ts';
+import { declaredStanding } from '../../definitions/standing.ts';
+import type { Requirement } from '../../problems/assumption.ts';
+import { CLAIM_FIELDS, type ClaimSpec, type Rules } from '../fields/theoremSpec.ts';
+import type { ClaimReader } from './claims.ts';
 
 /** What a claim with an unspecified constant needs of its theorem. */
 export interface AsymptoticContext {

@@ -1,27 +1,27 @@
 /** Checks the claims of a theorem, and sorts them by the engine that decides them. */
 
-import { DefinitionError, formatValue } from '../../../common/errors.js';
-import { withoutUndefined } from '../../../common/records.js';
-import { checkFields } from '../../../common/validateFields.js';
-import type { FunctionTemplate } from '../../../language/check/scope.js';
-import { conjunction, reference, SCALAR, variable } from '../../../language/ir/build.js';
-import { leavesOf, operation, symbolic } from '../../../language/ir/formula.js';
-import type { BoundCode, Expr, Variable } from '../../../language/ir/nodes.js';
-import { isOfRun } from '../../../language/ir/time.js';
-import { isLiteral } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { AsymptoticClaim, Claim, WorstCaseClaim } from '../../definitions/claim.js';
-import { declaredStanding } from '../../definitions/standing.js';
-import type { Theorem } from '../../definitions/theorem.js';
-import { readProof } from '../fields/proofFields.js';
-import { reasonedLines } from '../fields/proofSketch.js';
-import { ERRATUM_FIELDS, FALSE_CLAIM_FIELDS, type FalseClaimSpec } from '../fields/theoremSpec.js';
-import { constantFormula, type Setting } from '../hypotheses/hypotheses.js';
-import type { DeclaredClaim } from '../hypotheses/names.js';
-import { AT_THRESHOLD, isConvergence, RATE, UNDECIDED, varianceOf } from '../subjects/asymptotics.js';
-import { asymptoticClaim } from './asymptoticClaims.js';
-import { type ClaimParts, ClaimReader, type ReadClaim } from './claims.js';
-import { withSamplingBound } from './samplingBound.js';
+import { DefinitionError, formatValue } from '../../../common/errors.ts';
+import { withoutUndefined } from '../../../common/records.ts';
+import { checkFields } from '../../../common/validateFields.ts';
+import type { FunctionTemplate } from '../../../language/check/scope.ts';
+import { conjunction, reference, SCALAR, variable } from '../../../language/ir/build.ts';
+import { leavesOf, operation, symbolic } from '../../../language/ir/formula.ts';
+import type { BoundCode, Expr, Variable } from '../../../language/ir/nodes.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
+import { isLiteral } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { AsymptoticClaim, Claim, WorstCaseClaim } from '../../definitions/claim.ts';
+import { declaredStanding } from '../../definitions/standing.ts';
+import type { Theorem } from '../../definitions/theorem.ts';
+import { readProof } from '../fields/proofFields.ts';
+import { reasonedLines } from '../fields/proofSketch.ts';
+import { ERRATUM_FIELDS, FALSE_CLAIM_FIELDS, type FalseClaimSpec } from '../fields/theoremSpec.ts';
+import { constantFormula, type Setting } from '../hypotheses/hypotheses.ts';
+import type { DeclaredClaim } from '../hypotheses/names.ts';
+import { AT_THRESHOLD, isConvergence, RATE, UNDECIDED, varianceOf } from '../subjects/asymptotics.ts';
+import { asymptoticClaim } from './asymptoticClaims.ts';
+import { type ClaimParts, ClaimReader, type ReadClaim } from './claims.ts';
+import { withSamplingBound } from './samplingBound.ts';
 
 export interface NamedClaim extends DeclaredClaim, ReadClaim {}
 

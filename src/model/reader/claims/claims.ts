@@ -6,11 +6,11 @@
  * some probability. The `subject` is the method or computation that the theorem is about, and converts the formulas.
  */
 
-import { type CheckedClaim, checkClaim, checkVariant, minimumIn } from '../../../language/check/claim.js';
-import { apply, COUNTER, conjunction, literal, magnitude, NOW } from '../../../language/ir/build.js';
-import { leavesOf, previousKeys } from '../../../language/ir/formula.js';
-import type { Expr, Reference } from '../../../language/ir/nodes.js';
-import { availableAfter, isOfRun } from '../../../language/ir/time.js';
+import { type CheckedClaim, checkClaim, checkVariant, minimumIn } from '../../../language/check/claim.ts';
+import { apply, COUNTER, conjunction, literal, magnitude, NOW } from '../../../language/ir/build.ts';
+import { leavesOf, previousKeys } from '../../../language/ir/formula.ts';
+import type { Expr, Reference } from '../../../language/ir/nodes.ts';
+import { availableAfter, isOfRun } from '../../../language/ir/time.ts';
 import {
   constantIndex,
   isSame,
@@ -20,11 +20,11 @@ import {
   rewrite,
   sizesOf,
   substitute,
-} from '../../../language/ir/traverse.js';
-import type { ClaimNode } from '../../../language/syntax/ast.js';
-import { fail, type Source } from '../../../language/syntax/source.js';
-import { everyRun, type Quantifier, type Relation } from '../../definitions/claim.js';
-import { type ClaimFormulas, checkScalar, type TheoremSubject } from '../subjects/subject.js';
+} from '../../../language/ir/traverse.ts';
+import type { ClaimNode } from '../../../language/syntax/ast.ts';
+import { fail, type Source } from '../../../language/syntax/source.ts';
+import { everyRun, type Quantifier, type Relation } from '../../definitions/claim.ts';
+import { type ClaimFormulas, checkScalar, type TheoremSubject } from '../subjects/subject.ts';
 
 /** The two sides of a claim, its condition, and the sense in which it holds. */
 export interface ClaimParts {
@@ -60,6 +60,11 @@ export class ClaimReader {
   readonly sides = new Map<Expr, Expr>();
   /** The claims that were read, the known false ones included. */
   readonly claims: ReadClaim[] = [];
+  private readonly subject: TheoremSubject;
+  readonly parse: (source: Source) => ClaimNode;
+  private readonly isMeasured: (use: Reference) => boolean;
+  private readonly extraCondition: (parts: ClaimParts) => Expr | undefined;
+  private readonly sharedCondition?: Expr;
 
   /**
    * @param isMeasured - Tests whether a variable of the engines' formulas depends on the run.
@@ -67,12 +72,18 @@ export class ClaimReader {
    * @param sharedCondition - A condition of every claim, such as k >= 3.
    */
   constructor(
-    private readonly subject: TheoremSubject,
-    readonly parse: (source: Source) => ClaimNode,
-    private readonly isMeasured: (use: Reference) => boolean,
-    private readonly extraCondition: (parts: ClaimParts) => Expr | undefined,
-    private readonly sharedCondition?: Expr,
-  ) {}
+    subject: TheoremSubject,
+    parse: (source: Source) => ClaimNode,
+    isMeasured: (use: Reference) => boolean,
+    extraCondition: (parts: ClaimParts) => Expr | undefined,
+    sharedCondition?: Expr,
+  ) {
+    this.subject = subject;
+    this.parse = parse;
+    this.isMeasured = isMeasured;
+    this.extraCondition = extraCondition;
+    this.sharedCondition = sharedCondition;
+  }
 
   /** Type-checks and converts a claim. */
   read(tree: ClaimNode): ReadClaim {

@@ -14,8 +14,8 @@
  * @see Hardt, Recht and Singer (2016), for this coupling, and Theorem 2.2 for the gap.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { CheckedRule } from '../../../language/check/updateRule.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { CheckedRule } from '../../../language/check/updateRule.ts';
 import {
   apply,
   COUNT,
@@ -30,16 +30,16 @@ import {
   SCALAR,
   TIME,
   variable,
-} from '../../../language/ir/build.js';
-import { soleSymbol, symbolic } from '../../../language/ir/formula.js';
-import type { Expr, Statement as Line, Reference, UpdateRule, Variable } from '../../../language/ir/nodes.js';
-import type { Hypothesis, Sort } from '../../../language/ir/statement.js';
-import { isQuery, isVariable, rewrite, subexpressions } from '../../../language/ir/traverse.js';
-import { ruleLatex } from '../../../language/print/latex.js';
-import type { Claim } from '../../definitions/claim.js';
-import type { Theorem } from '../../definitions/theorem.js';
-import { argumentStability, generalizationGap, uniformStability } from '../../library/measures/generalization.js';
-import { type Requirement, requirement } from '../../problems/assumption.js';
+} from '../../../language/ir/build.ts';
+import { soleSymbol, symbolic } from '../../../language/ir/formula.ts';
+import type { Expr, Statement as Line, Reference, UpdateRule, Variable } from '../../../language/ir/nodes.ts';
+import type { Hypothesis, Sort } from '../../../language/ir/statement.ts';
+import { isQuery, isVariable, rewrite, subexpressions } from '../../../language/ir/traverse.ts';
+import { ruleLatex } from '../../../language/print/latex.ts';
+import type { Claim } from '../../definitions/claim.ts';
+import type { Theorem } from '../../definitions/theorem.ts';
+import { argumentStability, generalizationGap, uniformStability } from '../../library/measures/generalization.ts';
+import { type Requirement, requirement } from '../../problems/assumption.ts';
 
 /** The mean of some losses has these properties if each loss has them. */
 const KEPT_BY_MEANS = ['convex', 'smooth'];

@@ -1,10 +1,10 @@
 /** Rejects claims that would mistake a computation's random estimate for the expectation that it estimates. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { freeSymbols, isAffine } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { Claim } from '../../definitions/claim.js';
-import type { Theorem } from '../../definitions/theorem.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { freeSymbols, isAffine } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { Claim } from '../../definitions/claim.ts';
+import type { Theorem } from '../../definitions/theorem.ts';
 
 /** @throws {@link DefinitionError} unless each estimate occurs only linearly, in an expectation on the left side. */
 export function expectAveragedEstimates(

@@ -3,16 +3,16 @@
  * bound is attained or nearly so), and ablations (variants without one hypothesis).
  */
 
-import { append } from '../../../common/arrays.js';
-import { BoundlabError } from '../../../common/errors.js';
-import { withoutUndefined } from '../../../common/records.js';
-import { checkDefinition, checkFields } from '../../../common/validateFields.js';
-import type { DeclaredCase, Mutant, Theorem } from '../../definitions/theorem.js';
-import { type ClaimSpec, MUTANT_FIELDS, type Rules, TIGHTNESS_FIELDS } from '../fields/theoremSpec.js';
-import type { Setting } from '../hypotheses/hypotheses.js';
-import { readAblations } from './ablations.js';
-import { type CheckedTheorem, isExplicit, type NamedClaim } from './checkClaims.js';
-import { readTestCase, readTestCases } from './testCases.js';
+import { append } from '../../../common/arrays.ts';
+import { BoundlabError } from '../../../common/errors.ts';
+import { withoutUndefined } from '../../../common/records.ts';
+import { checkDefinition, checkFields } from '../../../common/validateFields.ts';
+import type { DeclaredCase, Mutant, Theorem } from '../../definitions/theorem.ts';
+import { type ClaimSpec, MUTANT_FIELDS, type Rules, TIGHTNESS_FIELDS } from '../fields/theoremSpec.ts';
+import type { Setting } from '../hypotheses/hypotheses.ts';
+import { readAblations } from './ablations.ts';
+import { type CheckedTheorem, isExplicit, type NamedClaim } from './checkClaims.ts';
+import { readTestCase, readTestCases } from './testCases.ts';
 
 export type Evidence = Pick<Theorem, 'mutants' | 'tight' | 'ablations'>;
 

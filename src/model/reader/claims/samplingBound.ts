@@ -1,17 +1,17 @@
 /** Reads the field `samplingBound`: a range or a moment of the quantity in a claim's expectation. */
 
-import { expectScalar } from '../../../language/check/operators.js';
-import { literal } from '../../../language/ir/build.js';
-import { unfold } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isSame } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { Node } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { fail, type Source } from '../../../language/syntax/source.js';
-import type { Quantifier } from '../../definitions/claim.js';
-import type { TheoremSubject } from '../subjects/subject.js';
-import type { ReadClaim } from './claims.js';
+import { expectScalar } from '../../../language/check/operators.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { unfold } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isSame } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { Node } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { fail, type Source } from '../../../language/syntax/source.ts';
+import type { Quantifier } from '../../definitions/claim.ts';
+import type { TheoremSubject } from '../subjects/subject.ts';
+import type { ReadClaim } from './claims.ts';
 
 /** The parts of a sampling bound. `quantities` has each occurrence of X. */
 interface WrittenBound {

@@ -1,13 +1,13 @@
 /** Reads the test cases that a theorem declares with `on(...)`, such as its examples and counterexamples. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { didYouMean } from '../../../common/suggestions.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { type CaseInput, caseOf, isCaseSpec, on, type Values } from '../../definitions/caseSpec.js';
-import { checkRule, ruleOf, typicalValues } from '../../definitions/parameterRules.js';
-import type { DeclaredCase } from '../../definitions/theorem.js';
-import type { Rules, TestCases } from '../fields/theoremSpec.js';
-import { constantFormula, parameterNames, type Setting, testedHorizons } from '../hypotheses/hypotheses.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { didYouMean } from '../../../common/suggestions.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { type CaseInput, caseOf, isCaseSpec, on, type Values } from '../../definitions/caseSpec.ts';
+import { checkRule, ruleOf, typicalValues } from '../../definitions/parameterRules.ts';
+import type { DeclaredCase } from '../../definitions/theorem.ts';
+import type { Rules, TestCases } from '../fields/theoremSpec.ts';
+import { constantFormula, parameterNames, type Setting, testedHorizons } from '../hypotheses/hypotheses.ts';
 
 /** The number of members of a family of test cases that are tried. */
 const FAMILY_SIZE = 5;

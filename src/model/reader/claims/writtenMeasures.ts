@@ -7,17 +7,17 @@
  * A theorem that has such a symbol of its own keeps it.
  */
 
-import { flattened, nodesOfStatement, scriptsOf } from '../../../language/check/targets.js';
-import { allNodes, bareName, childNodes, type Node, replaceNodes, structureOf } from '../../../language/syntax/ast.js';
-import { isLatex } from '../../../language/syntax/lexer.js';
-import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
-import { type Source, type Span, spanText } from '../../../language/syntax/source.js';
-import { parseStatements } from '../../../language/syntax/statements.js';
-import type { Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { namesIn } from '../formulas/nodes.js';
-import { claimNodes, type FormulaSources, formulaSources } from '../methodLines/trees.js';
-import { TRAINING_MEASURES } from '../subjects/libraryQuantities.js';
-import type { FieldName } from '../subjects/subject.js';
+import { flattened, nodesOfStatement, scriptsOf } from '../../../language/check/targets.ts';
+import { allNodes, bareName, childNodes, type Node, replaceNodes, structureOf } from '../../../language/syntax/ast.ts';
+import { isLatex } from '../../../language/syntax/lexer.ts';
+import { parseClaim, parseExpression } from '../../../language/syntax/parser.ts';
+import { type Source, type Span, spanText } from '../../../language/syntax/source.ts';
+import { parseStatements } from '../../../language/syntax/statements.ts';
+import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { namesIn } from '../formulas/nodes.ts';
+import { claimNodes, type FormulaSources, formulaSources } from '../methodLines/trees.ts';
+import { TRAINING_MEASURES } from '../subjects/libraryQuantities.ts';
+import type { FieldName } from '../subjects/subject.ts';
 
 /** A measure as a claim writes it, with the text of its iteration. */
 interface WrittenMeasure {

@@ -3,15 +3,15 @@
  * They are only proposals: `suggest.ts` shows those with which the statement gets past the error.
  */
 
-import type { Suggestion } from '../../../common/edits.js';
-import type { BoundlabError } from '../../../common/errors.js';
-import { replacing, type Source, wholeSpan } from '../../../language/syntax/source.js';
-import type { Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { sourcesOf } from '../methodLines/trees.js';
-import { asNamedAssumption, asSetCurvature } from './namedForms.js';
-import { asOneFunction } from './oneComponent.js';
-import { asSchedule } from './schedules.js';
-import { withoutSupremum } from './suprema.js';
+import type { Suggestion } from '../../../common/edits.ts';
+import type { BoundlabError } from '../../../common/errors.ts';
+import { replacing, type Source, wholeSpan } from '../../../language/syntax/source.ts';
+import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { sourcesOf } from '../methodLines/trees.ts';
+import { asNamedAssumption, asSetCurvature } from './namedForms.ts';
+import { asOneFunction } from './oneComponent.ts';
+import { asSchedule } from './schedules.ts';
+import { withoutSupremum } from './suprema.ts';
 
 export function statementCorrections(spec: TheoremSpec<Rules>, error: BoundlabError): Suggestion[] {
   const assumes = sourcesOf(spec.assumes ?? [], 'assumes');

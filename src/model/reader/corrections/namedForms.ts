@@ -5,17 +5,17 @@
  *     f_i(x) + rho/2*|x|^2 is convex           weakly-convex(rho)@each
  */
 
-import type { Suggestion } from '../../../common/edits.js';
-import { replacing, type Source, wholeSpan } from '../../../language/syntax/source.js';
-import { conditionsOf } from '../../problems/assumption.js';
-import { match } from '../../problems/conditions/matching.js';
-import { expanded, isPositive } from '../../problems/conditions/normalForm.js';
-import { withoutTarget } from '../../problems/conditions/targets.js';
-import { describeProperty } from '../assumptions/assumptions.js';
-import { FEASIBLE_SETS } from '../assumptions/qualifiers.js';
-import { inStandardSymbols } from '../assumptions/splitAssumptions.js';
-import { printed } from '../formulas/scalars.js';
-import { tokensOrNone } from './tokens.js';
+import type { Suggestion } from '../../../common/edits.ts';
+import { replacing, type Source, wholeSpan } from '../../../language/syntax/source.ts';
+import { conditionsOf } from '../../problems/assumption.ts';
+import { match } from '../../problems/conditions/matching.ts';
+import { expanded, isPositive } from '../../problems/conditions/normalForm.ts';
+import { withoutTarget } from '../../problems/conditions/targets.ts';
+import { describeProperty } from '../assumptions/assumptions.ts';
+import { FEASIBLE_SETS } from '../assumptions/qualifiers.ts';
+import { inStandardSymbols } from '../assumptions/splitAssumptions.ts';
+import { printed } from '../formulas/scalars.ts';
+import { tokensOrNone } from './tokens.ts';
 
 /** Each class, with the part of the text that the language lacks, its replacement, and the formula that results. */
 const FORMS = [

@@ -1,7 +1,7 @@
 /** Corrects a lemma that is only about one component f_c, and never about f, to the same lemma about f. */
 
-import type { Edit, Suggestion } from '../../../common/edits.js';
-import type { Source } from '../../../language/syntax/source.js';
+import type { Edit, Suggestion } from '../../../common/edits.ts';
+import type { Source } from '../../../language/syntax/source.ts';
 
 const USE_OF_FUNCTION = /(?<![A-Za-z\\])[fF](?:_(?:\{[a-z]\}|[a-z]))?(?![A-Za-z])/g;
 

@@ -5,9 +5,9 @@
  *     h[mod(k, 2) + 1]       h_k = 2.9 if mod(k, 2) + 1 = 1 else 1.5
  */
 
-import type { Suggestion } from '../../../common/edits.js';
-import { replacing, type Source, wholeSpan } from '../../../language/syntax/source.js';
-import { closingOf, tokensOrNone } from './tokens.js';
+import type { Suggestion } from '../../../common/edits.ts';
+import { replacing, type Source, wholeSpan } from '../../../language/syntax/source.ts';
+import { closingOf, tokensOrNone } from './tokens.ts';
 
 const LIST = /^\s*(\S+)\s*=\s*[[(]\s*([\d./]+(?:\s*,\s*[\d./]+)+)\s*[\])]\s*$/;
 

@@ -6,10 +6,10 @@
  *     R = max_{f(x) <= f(x_0)} |x - x*|        sublevel-radius(R)
  */
 
-import type { Suggestion } from '../../../common/edits.js';
-import type { Token } from '../../../language/syntax/lexer.js';
-import { adding, replacing, type Source, wholeSpan } from '../../../language/syntax/source.js';
-import { closingOf, tokensOrNone } from './tokens.js';
+import type { Suggestion } from '../../../common/edits.ts';
+import type { Token } from '../../../language/syntax/lexer.ts';
+import { adding, replacing, type Source, wholeSpan } from '../../../language/syntax/source.ts';
+import { closingOf, tokensOrNone } from './tokens.ts';
 
 /** Matches the tokens of a formula without braces and spaces. */
 const SUBLEVEL_SET = /^(?:\w:)?f\(\w\)<=f\(\w[_^]?\(?0\)?\)$/;

@@ -1,9 +1,9 @@
 /** Looks at the tokens of a formula that the parser may have refused. */
 
-import { FormulaError } from '../../../common/errors.js';
-import type { Token } from '../../../language/syntax/lexer.js';
-import type { Source } from '../../../language/syntax/source.js';
-import { tokenize } from '../../../language/syntax/tokenStream.js';
+import { FormulaError } from '../../../common/errors.ts';
+import type { Token } from '../../../language/syntax/lexer.ts';
+import type { Source } from '../../../language/syntax/source.ts';
+import { tokenize } from '../../../language/syntax/tokenStream.ts';
 
 export function tokensOrNone(source: Source): readonly Token[] {
   try {

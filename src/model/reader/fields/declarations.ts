@@ -3,17 +3,17 @@
  * argument `at` names a field of the theorem in an error message.
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { spellings } from '../../../language/check/references.js';
-import { DIMENSION } from '../../../language/ir/build.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { mentions } from '../../../language/ir/traverse.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { fail } from '../../../language/syntax/source.js';
-import { conditionAssumption, isCondition, type Requirement } from '../../problems/assumption.js';
-import type { FieldName } from '../subjects/subject.js';
-import { findShadowingMeasure } from './reservedNames.js';
-import type { CompleteSpec } from './theoremSpec.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { spellings } from '../../../language/check/references.ts';
+import { DIMENSION } from '../../../language/ir/build.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { mentions } from '../../../language/ir/traverse.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { conditionAssumption, isCondition, type Requirement } from '../../problems/assumption.ts';
+import type { FieldName } from '../subjects/subject.ts';
+import { findShadowingMeasure } from './reservedNames.ts';
+import type { CompleteSpec } from './theoremSpec.ts';
 
 /** Returns the name that formulas know a declared symbol by: eta for η, and beta1 for beta_1. */
 export function canonicalName(key: string, where: string): string {

@@ -3,7 +3,7 @@
  * otherwise, "Read as" marks it, and a strict theorem may use none. docs/reference/notation.md has the same table.
  */
 
-import { DefinitionError } from '../../../common/errors.js';
+import { DefinitionError } from '../../../common/errors.ts';
 
 export const DEFAULTS = {
   solution: 'A solution or an optimal value exists if a formula uses it.',

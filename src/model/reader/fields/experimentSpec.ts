@@ -3,9 +3,9 @@
  * `src/engines/reproduce` validates and runs it.
  */
 
-import type { Kernels } from '../../../numerics/kernels.js';
-import type { Stream } from '../../../numerics/random.js';
-import type { CaseInput } from '../../definitions/caseSpec.js';
+import type { Kernels } from '../../../numerics/kernels.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import type { CaseInput } from '../../definitions/caseSpec.ts';
 
 /** A value for each parameter of an ablation that is tuned. @experimental */
 export type Tuning = Readonly<Record<string, number>>;

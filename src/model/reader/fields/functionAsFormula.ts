@@ -1,6 +1,6 @@
 /** The error for a function in the place of a formula or of a theorem. */
 
-import { DefinitionError } from '../../../common/errors.js';
+import { DefinitionError } from '../../../common/errors.ts';
 
 export const BOUND_FUNCTION_EXAMPLE = '({ L, D, k }) => 2 * L * D ** 2 / (k + 1) ** 2';
 

@@ -5,8 +5,8 @@
  * that x is a string.
  */
 
-import { type Check, checkFields, flag, listOf, record, recordOf, text } from '../../../common/validateFields.js';
-import type { Induction, Proof, ProofCase, Squares } from '../../definitions/proof.js';
+import { type Check, checkFields, flag, listOf, record, recordOf, text } from '../../../common/validateFields.ts';
+import type { Induction, Proof, ProofCase, Squares } from '../../definitions/proof.ts';
 
 const count: Check = (value) => (Number.isInteger(value) && Number(value) >= 0 ? undefined : 'a nonnegative integer');
 const texts = listOf(text, 'a list of strings');

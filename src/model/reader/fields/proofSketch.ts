@@ -1,11 +1,11 @@
 /** Validates a claim's `proofSketch`, a short argument for readers in which each line has a statement and a reason. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { didYouMean } from '../../../common/suggestions.js';
-import { checkDefinition } from '../../../common/validateFields.js';
-import { parseClaim } from '../../../language/syntax/parser.js';
-import type { ReasonedLine } from '../../definitions/claim.js';
-import { LINE_FIELDS } from './theoremSpec.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { didYouMean } from '../../../common/suggestions.ts';
+import { checkDefinition } from '../../../common/validateFields.ts';
+import { parseClaim } from '../../../language/syntax/parser.ts';
+import type { ReasonedLine } from '../../definitions/claim.ts';
+import { LINE_FIELDS } from './theoremSpec.ts';
 
 /** A sketch must be short enough to read at a glance. */
 const MAX_LINES = 4;

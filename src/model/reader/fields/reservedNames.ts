@@ -3,14 +3,14 @@
  * one.
  */
 
-import { checkMeasureAlone } from '../../../language/check/measure.js';
-import { splitIndexSuffix } from '../../../language/check/references.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { hasSameShape } from '../../../language/ir/shape.js';
-import { isReserved } from '../../../language/ir/symbols.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import type { Measure } from '../../definitions/measure.js';
-import * as library from '../../library/measures/index.generated.js';
+import { checkMeasureAlone } from '../../../language/check/measure.ts';
+import { splitIndexSuffix } from '../../../language/check/references.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { hasSameShape } from '../../../language/ir/shape.ts';
+import { isReserved } from '../../../language/ir/symbols.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import * as library from '../../library/measures/index.generated.ts';
 
 const BUILT_IN = new Map<string, Measure>(Object.values(library).map((measure) => [measure.symbol, measure]));
 

@@ -1,8 +1,8 @@
 /** The content of a file in `scenarios/survey`: one row of the survey, with its theorems and experiments. */
 
-import type { Method } from '../../definitions/method.js';
-import type { CellTheorem, RowTheorem, SurveySetting } from '../../definitions/surveyPosition.js';
-import type { ExperimentSpec } from './experimentSpec.js';
+import type { Method } from '../../definitions/method.ts';
+import type { CellTheorem, RowTheorem, SurveySetting } from '../../definitions/surveyPosition.ts';
+import type { ExperimentSpec } from './experimentSpec.ts';
 
 /** A problem and a sweep, with words for both axes. @experimental */
 export interface LabeledExperiment extends ExperimentSpec {

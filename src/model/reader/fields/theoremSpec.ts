@@ -15,25 +15,25 @@ import {
   record,
   recordOf,
   text,
-} from '../../../common/validateFields.js';
-import type { NamedAssumption } from '../../../language/check/knownNames.js';
-import type { Key } from '../../../language/check/names.generated.js';
-import type { BoundCode, Notation } from '../../../language/ir/nodes.js';
-import type { Recognition } from '../../../language/ir/statement.js';
-import type { ClaimNode, DefinitionNode, Node, RuleNode } from '../../../language/syntax/ast.js';
-import type { Source as FormulaSource } from '../../../language/syntax/source.js';
-import type { CaseInput } from '../../definitions/caseSpec.js';
-import type { ReasonedLine } from '../../definitions/claim.js';
-import type { Measure } from '../../definitions/measure.js';
-import type { ConfiguredMethod, Method, MethodText } from '../../definitions/method.js';
-import type { Proof, ProofCase } from '../../definitions/proof.js';
-import type { Provenance } from '../../definitions/standing.js';
-import type { Computation } from '../../library/computations/computation.js';
-import type { Shape } from '../../problems/oracles/matrixShapes.js';
-import type { SystemSpec } from '../system/check.js';
-import type { OwnAssumption } from './customAssumption.js';
-import type { Default } from './defaults.js';
-import type { ExperimentSpec } from './experimentSpec.js';
+} from '../../../common/validateFields.ts';
+import type { NamedAssumption } from '../../../language/check/knownNames.ts';
+import type { Key } from '../../../language/check/names.generated.ts';
+import type { BoundCode, Notation } from '../../../language/ir/nodes.ts';
+import type { Recognition } from '../../../language/ir/statement.ts';
+import type { ClaimNode, DefinitionNode, Node, RuleNode } from '../../../language/syntax/ast.ts';
+import type { Source as FormulaSource } from '../../../language/syntax/source.ts';
+import type { CaseInput } from '../../definitions/caseSpec.ts';
+import type { ReasonedLine } from '../../definitions/claim.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import type { ConfiguredMethod, Method, MethodText } from '../../definitions/method.ts';
+import type { Proof, ProofCase } from '../../definitions/proof.ts';
+import type { Provenance } from '../../definitions/standing.ts';
+import type { Computation } from '../../library/computations/computation.ts';
+import type { Shape } from '../../problems/oracles/matrixShapes.ts';
+import type { SystemSpec } from '../system/check.ts';
+import type { OwnAssumption } from './customAssumption.ts';
+import type { Default } from './defaults.ts';
+import type { ExperimentSpec } from './experimentSpec.ts';
 
 /** The roles that a theorem can declare. The others are always inferred. */
 type DeclaredRole = Exclude<keyof Notation, 'map' | 'operator' | 'isSplit' | 'count'>;

@@ -1,6 +1,6 @@
 /** Adapts the reader's errors to a caller that builds the theorem for the user, and has no field `where`. */
 
-import { BoundlabError, type ErrorFacts } from '../../../common/errors.js';
+import { BoundlabError, type ErrorFacts } from '../../../common/errors.ts';
 
 /** Tests whether an error advises a change to the field `where`. */
 export const advisesWhere = (error: unknown): error is BoundlabError =>

@@ -3,17 +3,17 @@
  * gives the stochastic gradient its standard name.
  */
 
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import { GRADIENT_NAMES } from '../../../language/check/samples.js';
-import { flattened, nodesOfStatement, offsetOf, scriptsOf, targetNodes } from '../../../language/check/targets.js';
-import { bareName, childNodes, type NameNode } from '../../../language/syntax/ast.js';
-import type { Token } from '../../../language/syntax/lexer.js';
-import type { Source } from '../../../language/syntax/source.js';
-import { parseStatements } from '../../../language/syntax/statements.js';
-import { tokenize } from '../../../language/syntax/tokenStream.js';
-import type { Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { namesIn, nodesIn } from './nodes.js';
-import { headOf, isEquation, isExpectation, parseRelations } from './relations.js';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import { GRADIENT_NAMES } from '../../../language/check/samples.ts';
+import { flattened, nodesOfStatement, offsetOf, scriptsOf, targetNodes } from '../../../language/check/targets.ts';
+import { bareName, childNodes, type NameNode } from '../../../language/syntax/ast.ts';
+import type { Token } from '../../../language/syntax/lexer.ts';
+import type { Source } from '../../../language/syntax/source.ts';
+import { parseStatements } from '../../../language/syntax/statements.ts';
+import { tokenize } from '../../../language/syntax/tokenStream.ts';
+import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { namesIn, nodesIn } from './nodes.ts';
+import { headOf, isEquation, isExpectation, parseRelations } from './relations.ts';
 
 /** Returns the name of the constant η in `η_t = η/√t`. */
 export const baseOf = (name: string): string => `${name}Base`;

@@ -1,8 +1,8 @@
 /** Generic operations on the syntax trees of a system of indexed equations. */
 
-import { isProjectionName, proximalFactors } from '../../../language/check/calls.js';
-import { SAMPLE_ORACLE } from '../../../language/check/samples.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
+import { isProjectionName, proximalFactors } from '../../../language/check/calls.ts';
+import { SAMPLE_ORACLE } from '../../../language/check/samples.ts';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
 import {
   allNodes,
   bareName,
@@ -11,9 +11,9 @@ import {
   type NodeOf,
   nameNode,
   replaceNodes,
-} from '../../../language/syntax/ast.js';
-import type { Span } from '../../../language/syntax/source.js';
-import { numeral, type Relation, sidesOf } from './relations.js';
+} from '../../../language/syntax/ast.ts';
+import type { Span } from '../../../language/syntax/source.ts';
+import { numeral, type Relation, sidesOf } from './relations.ts';
 
 export const nodesIn = (relations: readonly Relation[]): Node[] =>
   relations.flatMap(sidesOf).flatMap((side) => allNodes(side));

@@ -3,9 +3,9 @@
  * point, so a primed letter that is the whole argument of one is a second point.
  */
 
-import type { Token } from '../../../language/syntax/lexer.js';
-import type { Source } from '../../../language/syntax/source.js';
-import { PRIMED, tokenize } from '../../../language/syntax/tokenStream.js';
+import type { Token } from '../../../language/syntax/lexer.ts';
+import type { Source } from '../../../language/syntax/source.ts';
+import { PRIMED, tokenize } from '../../../language/syntax/tokenStream.ts';
 
 const OBJECTIVES = ['f', 'F', 'l'];
 

@@ -1,21 +1,25 @@
 /** Keeps a quantifier such as `∀ k >= 3` with the formulas in the same entry of `where`. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { offsetOf, offsetsUsed, scriptsOf } from '../../../language/check/targets.js';
-import type { Notation } from '../../../language/ir/nodes.js';
-import { allNodes, type Binder, bareName, type Node, nameNode } from '../../../language/syntax/ast.js';
-import { fail } from '../../../language/syntax/source.js';
-import type { Equations, RelationSetting } from '../sorting/equations.js';
-import { comparison, headOf, numeral, type Relation, sidesOf } from './relations.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { offsetOf, offsetsUsed, scriptsOf } from '../../../language/check/targets.ts';
+import type { Notation } from '../../../language/ir/nodes.ts';
+import { allNodes, type Binder, bareName, type Node, nameNode } from '../../../language/syntax/ast.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import type { Equations, RelationSetting } from '../sorting/equations.ts';
+import { comparison, headOf, numeral, type Relation, sidesOf } from './relations.ts';
 
 type Limits = Pick<Binder, 'lower' | 'upper'>;
 
 export class Quantifiers {
-  constructor(
-    private readonly relations: readonly Relation[],
-    private readonly equations: Equations,
-    private readonly setting: RelationSetting,
-  ) {}
+  private readonly relations: readonly Relation[];
+  private readonly equations: Equations;
+  private readonly setting: RelationSetting;
+
+  constructor(relations: readonly Relation[], equations: Equations, setting: RelationSetting) {
+    this.relations = relations;
+    this.equations = equations;
+    this.setting = setting;
+  }
 
   /**
    * Tests whether a relation is the quantifier of other formulas, and so no hypothesis of its own.

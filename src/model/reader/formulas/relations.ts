@@ -1,7 +1,7 @@
 /** Splits a list of hypotheses, such as `0 < η ≤ 1/L` and `κ = L/μ`, into single definitions and comparisons. */
 
-import { append } from '../../../common/arrays.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
+import { append } from '../../../common/arrays.ts';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
 import {
   allNodes,
   bareName,
@@ -12,9 +12,9 @@ import {
   type SetNode,
   type StatementNode,
   structureOf,
-} from '../../../language/syntax/ast.js';
-import { fail, type Source, type Span, spanning } from '../../../language/syntax/source.js';
-import { type Item, parseQuantified } from '../../../language/syntax/statements.js';
+} from '../../../language/syntax/ast.ts';
+import { fail, type Source, type Span, spanning } from '../../../language/syntax/source.ts';
+import { type Item, parseQuantified } from '../../../language/syntax/statements.ts';
 
 export type Relation = {
   readonly span: Span;

@@ -1,18 +1,18 @@
 /** Type-checks the conditions of a theorem, adds the default signs, and orders the free symbols. */
 
-import { apply, COUNTER, conjunction, literal, NOW, reference, SCALAR, variable } from '../../../language/ir/build.js';
-import { asInequality, directLimit, isBareSymbol, usesSymbol } from '../../../language/ir/inequalities.js';
-import type { Intervals } from '../../../language/ir/intervals.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { fromIteration } from '../../../language/ir/schedule.js';
-import type { Hypotheses, Hypothesis, Sort } from '../../../language/ir/statement.js';
-import { isOfRun, lagOfDefinitions } from '../../../language/ir/time.js';
-import { hasTime, isApply, isLiteral, isSame, isScalar, mentions, references } from '../../../language/ir/traverse.js';
-import type { Node } from '../../../language/syntax/ast.js';
-import { fail } from '../../../language/syntax/source.js';
-import type { DefaultId } from '../fields/defaults.js';
-import type { FreeSymbol, WrittenCondition } from '../fields/theoremSpec.js';
-import { positiveByDefault } from './defaultSigns.js';
+import { apply, COUNTER, conjunction, literal, NOW, reference, SCALAR, variable } from '../../../language/ir/build.ts';
+import { asInequality, directLimit, isBareSymbol, usesSymbol } from '../../../language/ir/inequalities.ts';
+import type { Intervals } from '../../../language/ir/intervals.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { fromIteration } from '../../../language/ir/schedule.ts';
+import type { Hypotheses, Hypothesis, Sort } from '../../../language/ir/statement.ts';
+import { isOfRun, lagOfDefinitions } from '../../../language/ir/time.ts';
+import { hasTime, isApply, isLiteral, isSame, isScalar, mentions, references } from '../../../language/ir/traverse.ts';
+import type { Node } from '../../../language/syntax/ast.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import type { DefaultId } from '../fields/defaults.ts';
+import type { FreeSymbol, WrittenCondition } from '../fields/theoremSpec.ts';
+import { positiveByDefault } from './defaultSigns.ts';
 
 /** A free symbol with its variable. */
 export interface CheckedSymbol extends FreeSymbol {

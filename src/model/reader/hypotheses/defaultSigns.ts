@@ -4,12 +4,12 @@
  * docs/reference/notation.md states the rule for users.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { asInequality, type Inequality, isUseOf, usesSymbol } from '../../../language/ir/inequalities.js';
-import { constantValue, type Intervals, intervalOf, NON_NEGATIVE, signOf } from '../../../language/ir/intervals.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { narrowIntervals } from '../../../language/ir/solveInequality.js';
-import { isApply, isLiteral } from '../../../language/ir/traverse.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { asInequality, type Inequality, isUseOf, usesSymbol } from '../../../language/ir/inequalities.ts';
+import { constantValue, type Intervals, intervalOf, NON_NEGATIVE, signOf } from '../../../language/ir/intervals.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { narrowIntervals } from '../../../language/ir/solveInequality.ts';
+import { isApply, isLiteral } from '../../../language/ir/traverse.ts';
 
 /**
  * @param candidates - The symbols that the text does not declare to be any real number.

@@ -1,16 +1,16 @@
 /** Checks the hypotheses on the parameters of a theorem, and finds the ranges that tests draw them from. */
 
-import type { Expr } from '../../../language/ir/nodes.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { checkRule, ruleOf } from '../../definitions/parameterRules.js';
-import type { ParameterRule, Theorem } from '../../definitions/theorem.js';
-import type { CompleteSpec, Rules } from '../fields/theoremSpec.js';
-import { type RunLimits, runFormulas } from '../runs/formulas.js';
-import { DEFAULT_HORIZON, isPositive, parseHorizons } from '../sorting/testRanges.js';
-import { convexFunctions } from '../subjects/compositeFunctions.js';
-import { checkScalar, type TheoremSubject } from '../subjects/subject.js';
-import { type Names, withTestedRanges } from './names.js';
-import { NumericalHypotheses } from './numericalHypotheses.js';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { checkRule, ruleOf } from '../../definitions/parameterRules.ts';
+import type { ParameterRule, Theorem } from '../../definitions/theorem.ts';
+import type { CompleteSpec, Rules } from '../fields/theoremSpec.ts';
+import { type RunLimits, runFormulas } from '../runs/formulas.ts';
+import { DEFAULT_HORIZON, isPositive, parseHorizons } from '../sorting/testRanges.ts';
+import { convexFunctions } from '../subjects/compositeFunctions.ts';
+import { checkScalar, type TheoremSubject } from '../subjects/subject.ts';
+import { type Names, withTestedRanges } from './names.ts';
+import { NumericalHypotheses } from './numericalHypotheses.ts';
 
 /** A theorem whose claims have not been type-checked yet. */
 export interface Setting extends Names {

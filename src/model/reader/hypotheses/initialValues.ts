@@ -1,16 +1,16 @@
 /** Lists the initial values that a theorem leaves to a default. A hypothesis or a claim may mention none of them. */
 
-import { minOf } from '../../../common/arrays.js';
-import type { CheckedClaim } from '../../../language/check/claim.js';
-import { COMPONENT } from '../../../language/check/condition.js';
-import { splitIndexSuffix } from '../../../language/check/references.js';
-import { type EarlierValue, earlierValueOf } from '../../../language/check/shorthands.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { unchained } from '../../../language/check/terms.js';
-import { COUNTER, literal, reference } from '../../../language/ir/build.js';
-import type { Expr, Reference, Statement, UpdateRule, Variable } from '../../../language/ir/nodes.js';
-import { firstAllowedBy } from '../../../language/ir/schedule.js';
-import { earliestUses } from '../../../language/ir/time.js';
+import { minOf } from '../../../common/arrays.ts';
+import type { CheckedClaim } from '../../../language/check/claim.ts';
+import { COMPONENT } from '../../../language/check/condition.ts';
+import { splitIndexSuffix } from '../../../language/check/references.ts';
+import { type EarlierValue, earlierValueOf } from '../../../language/check/shorthands.ts';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { unchained } from '../../../language/check/terms.ts';
+import { COUNTER, literal, reference } from '../../../language/ir/build.ts';
+import type { Expr, Reference, Statement, UpdateRule, Variable } from '../../../language/ir/nodes.ts';
+import { firstAllowedBy } from '../../../language/ir/schedule.ts';
+import { earliestUses } from '../../../language/ir/time.ts';
 import {
   allStatements,
   constantIndex,
@@ -22,11 +22,11 @@ import {
   subexpressions,
   targetsOf,
   timeOf,
-} from '../../../language/ir/traverse.js';
-import type { TextPrinter } from '../../../language/print/text.js';
-import { allNodes, type Node, type StatementNode } from '../../../language/syntax/ast.js';
-import { adding, fail, spanText } from '../../../language/syntax/source.js';
-import type { Default, InitialTerm } from '../fields/defaults.js';
+} from '../../../language/ir/traverse.ts';
+import type { TextPrinter } from '../../../language/print/text.ts';
+import { allNodes, type Node, type StatementNode } from '../../../language/syntax/ast.ts';
+import { adding, fail, spanText } from '../../../language/syntax/source.ts';
+import type { Default, InitialTerm } from '../fields/defaults.ts';
 
 interface ImpliedStart extends Default {
   readonly statement: Statement;

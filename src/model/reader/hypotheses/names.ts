@@ -1,28 +1,28 @@
 /** Declares the names that a theorem's formulas may use, and checks its method and its definitions. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { ownValue } from '../../../common/records.js';
-import { FUNCTION_FIELDS } from '../../../language/check/objective.js';
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import type { Expr, Notation } from '../../../language/ir/nodes.js';
-import { symbolFor, userName } from '../../../language/ir/symbols.js';
-import { type SymbolInfo, symbolInfoOf } from '../../../language/ir/symbolTable.js';
-import { ruleOf } from '../../definitions/parameterRules.js';
-import { BUILT_IN_TARGETS, distinctRequirements, type Requirement, requirement } from '../../problems/assumption.js';
-import { SHAPE_SYMBOLS } from '../../problems/oracles/matrixShapes.js';
-import { constantUnitsOf, namedAssumption } from '../assumptions/namedAssumptions.js';
-import { expectDeclarable } from '../fields/declarations.js';
-import type { CompleteSpec, DefinitionNodes, FalseClaimSpec, ParsedClaim, Rules } from '../fields/theoremSpec.js';
-import { declareRun } from '../runs/declare.js';
-import { type RunFormulas, runFormulas } from '../runs/formulas.js';
-import type { Run, RunSpec } from '../runs/run.js';
-import { testedRules, withDefaultRanges } from '../sorting/testRanges.js';
-import { compositeFunctions } from '../subjects/compositeFunctions.js';
-import { OwnFunction } from '../subjects/customFunction.js';
-import { GivenData } from '../subjects/givenData.js';
-import { computationSubject, type FieldName, parsedDefinitions, type TheoremSubject } from '../subjects/subject.js';
-import { type SystemSpec, symbolIn } from '../system/check.js';
-import { IndexedSystem } from '../system/subject.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { ownValue } from '../../../common/records.ts';
+import { FUNCTION_FIELDS } from '../../../language/check/objective.ts';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import type { Expr, Notation } from '../../../language/ir/nodes.ts';
+import { symbolFor, userName } from '../../../language/ir/symbols.ts';
+import { type SymbolInfo, symbolInfoOf } from '../../../language/ir/symbolTable.ts';
+import { ruleOf } from '../../definitions/parameterRules.ts';
+import { BUILT_IN_TARGETS, distinctRequirements, type Requirement, requirement } from '../../problems/assumption.ts';
+import { SHAPE_SYMBOLS } from '../../problems/oracles/matrixShapes.ts';
+import { constantUnitsOf, namedAssumption } from '../assumptions/namedAssumptions.ts';
+import { expectDeclarable } from '../fields/declarations.ts';
+import type { CompleteSpec, DefinitionNodes, FalseClaimSpec, ParsedClaim, Rules } from '../fields/theoremSpec.ts';
+import { declareRun } from '../runs/declare.ts';
+import { type RunFormulas, runFormulas } from '../runs/formulas.ts';
+import type { Run, RunSpec } from '../runs/run.ts';
+import { testedRules, withDefaultRanges } from '../sorting/testRanges.ts';
+import { compositeFunctions } from '../subjects/compositeFunctions.ts';
+import { OwnFunction } from '../subjects/customFunction.ts';
+import { GivenData } from '../subjects/givenData.ts';
+import { computationSubject, type FieldName, parsedDefinitions, type TheoremSubject } from '../subjects/subject.ts';
+import { type SystemSpec, symbolIn } from '../system/check.ts';
+import { IndexedSystem } from '../system/subject.ts';
 
 export interface DeclaredClaim extends ParsedClaim {
   /** The assumptions of this claim in addition to the theorem's. */

@@ -1,10 +1,10 @@
 /** Finds the lines of an update rule that only define an output, such as the average `xbar_T = 1/T*sum_{k=1}^T x_k`. */
 
-import { flattened, nodesOfStatement, offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { allNodes, type Node, type StatementNode } from '../../../language/syntax/ast.js';
-import { namesIn, pointsOfOracles } from '../formulas/nodes.js';
-import { headOf } from '../formulas/relations.js';
-import { isStep } from './initialParameters.js';
+import { flattened, nodesOfStatement, offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { allNodes, type Node, type StatementNode } from '../../../language/syntax/ast.ts';
+import { namesIn, pointsOfOracles } from '../formulas/nodes.ts';
+import { headOf } from '../formulas/relations.ts';
+import { isStep } from './initialParameters.ts';
 
 type Assignment = Extract<StatementNode, { kind: 'assign' }>;
 

@@ -3,7 +3,7 @@
  * Each becomes a variable of the method whose initial value an adversary chooses.
  */
 
-import { append } from '../../../common/arrays.js';
+import { append } from '../../../common/arrays.ts';
 import {
   flattened,
   offsetOf,
@@ -11,7 +11,7 @@ import {
   readTargets,
   scriptsOf,
   symbolsOfStatement,
-} from '../../../language/check/targets.js';
+} from '../../../language/check/targets.ts';
 import {
   allNodes,
   bareName,
@@ -20,12 +20,12 @@ import {
   nameNode,
   replaceNodes,
   type StatementNode,
-} from '../../../language/syntax/ast.js';
-import { adding, fail, replacing, spanText } from '../../../language/syntax/source.js';
-import { tokenize } from '../../../language/syntax/tokenStream.js';
-import type { DefinitionNodes } from '../fields/theoremSpec.js';
-import { isPointMembership, isRandomQuantity, type Relation } from '../formulas/relations.js';
-import { pointsOf } from './lemma.js';
+} from '../../../language/syntax/ast.ts';
+import { adding, fail, replacing, spanText } from '../../../language/syntax/source.ts';
+import { tokenize } from '../../../language/syntax/tokenStream.ts';
+import type { DefinitionNodes } from '../fields/theoremSpec.ts';
+import { isPointMembership, isRandomQuantity, type Relation } from '../formulas/relations.ts';
+import { pointsOf } from './lemma.ts';
 
 /** The variable for each comparator. It has another name if the method has taken that, as x_t takes the plain x. */
 export type Comparators = ReadonlyMap<string, string>;

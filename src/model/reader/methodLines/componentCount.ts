@@ -1,10 +1,10 @@
 /** Infers the number of components of a finite sum, for update rules and for systems. */
 
-import { proximalFactors } from '../../../language/check/calls.js';
-import { reference, variable } from '../../../language/ir/build.js';
-import { allNodes, bareName, type Node } from '../../../language/syntax/ast.js';
-import { adding, fail, type Span } from '../../../language/syntax/source.js';
-import type { Property } from '../assumptions/assumptions.js';
+import { proximalFactors } from '../../../language/check/calls.ts';
+import { reference, variable } from '../../../language/ir/build.ts';
+import { allNodes, bareName, type Node } from '../../../language/syntax/ast.ts';
+import { adding, fail, type Span } from '../../../language/syntax/source.ts';
+import type { Property } from '../assumptions/assumptions.ts';
 
 /** Returns the i of each `f_i(x)`, `∇f_i(x)` and `prox(f_i, x)`. */
 export function componentIndices(nodes: readonly Node[], objectives: readonly string[]): Node[] {

@@ -1,12 +1,12 @@
 /** Reads an initial value that the hypotheses only limit, as in `b_0 > 0`. It becomes the parameter bInitial. */
 
-import { splitIndexSuffix } from '../../../language/check/references.js';
-import { flattened, offsetOf, scriptsOf, targetNodes } from '../../../language/check/targets.js';
-import type { UpdateRule } from '../../../language/ir/nodes.js';
-import { allStatements, expressionsOf } from '../../../language/ir/traverse.js';
-import { type Node, nameNode, replaceNodes, type StatementNode } from '../../../language/syntax/ast.js';
-import { adding, fail, replacing, spanText } from '../../../language/syntax/source.js';
-import { namesIn, nodesIn, pointsOfOracles, steppedSymbols, unusedName } from '../formulas/nodes.js';
+import { splitIndexSuffix } from '../../../language/check/references.ts';
+import { flattened, offsetOf, scriptsOf, targetNodes } from '../../../language/check/targets.ts';
+import type { UpdateRule } from '../../../language/ir/nodes.ts';
+import { allStatements, expressionsOf } from '../../../language/ir/traverse.ts';
+import { type Node, nameNode, replaceNodes, type StatementNode } from '../../../language/syntax/ast.ts';
+import { adding, fail, replacing, spanText } from '../../../language/syntax/source.ts';
+import { namesIn, nodesIn, pointsOfOracles, steppedSymbols, unusedName } from '../formulas/nodes.ts';
 import {
   headOf,
   isEquation,
@@ -15,7 +15,7 @@ import {
   type Relation,
   sidesOf,
   statementOf,
-} from '../formulas/relations.js';
+} from '../formulas/relations.ts';
 
 export interface InitialParameter {
   /** The variable, and the index of its first term. */

@@ -1,9 +1,9 @@
 /** A lemma about a class of functions, such as cocoercivity, is a claim about all points and has no method. */
 
-import { isScalarFunction } from '../../../language/ir/functions.js';
-import { allNodes, bareName, type Node } from '../../../language/syntax/ast.js';
-import type { Relation } from '../formulas/relations.js';
-import { symbolOf } from '../formulas/scalars.js';
+import { isScalarFunction } from '../../../language/ir/functions.ts';
+import { allNodes, bareName, type Node } from '../../../language/syntax/ast.ts';
+import type { Relation } from '../formulas/relations.ts';
+import { symbolOf } from '../formulas/scalars.ts';
 
 /**
  * Returns the symbols that the claims use as points, in the order of the text, and then the vectors that `where`

@@ -9,11 +9,11 @@
  * in code and a lemma keep their points as vectors of entries (`language/check/storedMatrices.ts`).
  */
 
-import { offsetOf } from '../../../language/check/targets.js';
-import { bareName, type Node, nameNode, structureOf } from '../../../language/syntax/ast.js';
-import { fail, type Source } from '../../../language/syntax/source.js';
-import type { Shape } from '../../problems/oracles/matrixShapes.js';
-import type { Relation } from '../formulas/relations.js';
+import { offsetOf } from '../../../language/check/targets.ts';
+import { bareName, type Node, nameNode, structureOf } from '../../../language/syntax/ast.ts';
+import { fail, type Source } from '../../../language/syntax/source.ts';
+import type { Shape } from '../../problems/oracles/matrixShapes.ts';
+import type { Relation } from '../formulas/relations.ts';
 
 /** Returns the two sizes of `A ∈ ℝ^(m x n)`, and none for any other relation. */
 export const matrixSizes = (relation: Relation): readonly Node[] =>

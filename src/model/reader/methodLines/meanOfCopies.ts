@@ -1,9 +1,9 @@
 /** Gives a method that only updates the copies x_i their mean as its iterate, as the reader of systems does. */
 
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import { flattened, nodesOfStatement, scriptsOf, targetNodes } from '../../../language/check/targets.js';
-import { bareName, type StatementNode } from '../../../language/syntax/ast.js';
-import { headOf } from '../formulas/relations.js';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import { flattened, nodesOfStatement, scriptsOf, targetNodes } from '../../../language/check/targets.ts';
+import { bareName, type StatementNode } from '../../../language/syntax/ast.ts';
+import { headOf } from '../formulas/relations.ts';
 
 /** Returns the line `x+ = mean_i x_i+`, or undefined if the method has an iterate or the x_i may be coordinates. */
 export function meanOfCopies(

@@ -1,9 +1,9 @@
 /** Turns each `?` in the lines of a method into a parameter, whose best value `ask` then finds. */
 
-import { flattened, nodesOfStatement } from '../../../language/check/targets.js';
-import { type Node, nameNode, replaceNodes, type StatementNode } from '../../../language/syntax/ast.js';
-import { fail, spanText } from '../../../language/syntax/source.js';
-import type { Rules } from '../fields/theoremSpec.js';
+import { flattened, nodesOfStatement } from '../../../language/check/targets.ts';
+import { type Node, nameNode, replaceNodes, type StatementNode } from '../../../language/syntax/ast.ts';
+import { fail, spanText } from '../../../language/syntax/source.ts';
+import type { Rules } from '../fields/theoremSpec.ts';
 
 /** The names for a step size, and for any other parameter. */
 const STEP_SIZES = ['eta', 'alpha', 'gamma', 'tau'];

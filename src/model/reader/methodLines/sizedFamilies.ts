@@ -1,7 +1,7 @@
 /** Reads `F_i = a_i^2 for i = 1, ..., d` in a theorem about data as the family `F_{i<=d} = a_i^2`. */
 
-import { allNodes, bareName, childNodes, type Node } from '../../../language/syntax/ast.js';
-import { comparison, isEquation, type Relation, sidesOf } from '../formulas/relations.js';
+import { allNodes, bareName, childNodes, type Node } from '../../../language/syntax/ast.ts';
+import { comparison, isEquation, type Relation, sidesOf } from '../formulas/relations.ts';
 
 /**
  * An index that a claim or a condition is about stays a parameter of the theorem.

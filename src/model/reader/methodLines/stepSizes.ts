@@ -1,8 +1,8 @@
 /** Recognizes the step sizes of a method by their unit, whatever they are called. */
 
-import { UnitInference } from '../../../language/check/unitInference.js';
-import { reference } from '../../../language/ir/build.js';
-import type { UpdateRule } from '../../../language/ir/nodes.js';
+import { UnitInference } from '../../../language/check/unitInference.ts';
+import { reference } from '../../../language/ir/build.ts';
+import type { UpdateRule } from '../../../language/ir/nodes.ts';
 
 /**
  * Returns the parameters that turn a gradient into a step, each with the smoothness constant as a divisor, or with ''.

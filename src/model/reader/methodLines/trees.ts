@@ -1,6 +1,6 @@
 /** Parses the formulas of a theorem, and gives each of their symbols one meaning. */
 
-import { flattened, nodesOfStatement, operandNodes } from '../../../language/check/targets.js';
+import { flattened, nodesOfStatement, operandNodes } from '../../../language/check/targets.ts';
 import {
   allNodes,
   type ClaimNode,
@@ -9,15 +9,15 @@ import {
   type RuleNode,
   type StatementNode,
   structureOf,
-} from '../../../language/syntax/ast.js';
-import { isLatex } from '../../../language/syntax/lexer.js';
-import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
-import type { Source } from '../../../language/syntax/source.js';
-import { parseDefinition, parseQuantified, parseRule, parseStatements } from '../../../language/syntax/statements.js';
-import type { Default } from '../fields/defaults.js';
-import type { ClaimSpec, DefinitionNodes, ParsedClaim, Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { distinguishSymbols, stochasticGradientName, VARIANT_LETTER } from '../formulas/distinctSymbols.js';
-import { withPrimedPoints } from '../formulas/primedPoints.js';
+} from '../../../language/syntax/ast.ts';
+import { isLatex } from '../../../language/syntax/lexer.ts';
+import { parseClaim, parseExpression } from '../../../language/syntax/parser.ts';
+import type { Source } from '../../../language/syntax/source.ts';
+import { parseDefinition, parseQuantified, parseRule, parseStatements } from '../../../language/syntax/statements.ts';
+import type { Default } from '../fields/defaults.ts';
+import type { ClaimSpec, DefinitionNodes, ParsedClaim, Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { distinguishSymbols, stochasticGradientName, VARIANT_LETTER } from '../formulas/distinctSymbols.ts';
+import { withPrimedPoints } from '../formulas/primedPoints.ts';
 import {
   isEquation,
   type Relation,
@@ -25,11 +25,11 @@ import {
   sidesOf,
   statementOf,
   withValuesAsConditions,
-} from '../formulas/relations.js';
-import { excerpt } from '../formulas/scalars.js';
-import type { FieldName } from '../subjects/subject.js';
-import { averagesIn } from './averages.js';
-import { type Comparators, comparatorsOf, withComparators } from './comparators.js';
+} from '../formulas/relations.ts';
+import { excerpt } from '../formulas/scalars.ts';
+import type { FieldName } from '../subjects/subject.ts';
+import { averagesIn } from './averages.ts';
+import { type Comparators, comparatorsOf, withComparators } from './comparators.ts';
 import {
   conditionsOfLine,
   expectNoLimitedTerm,
@@ -37,10 +37,10 @@ import {
   initialParametersOf,
   limitsTerm,
   withInitialParameters,
-} from './initialParameters.js';
-import { meanOfCopies } from './meanOfCopies.js';
-import { namePlaceholders } from './placeholders.js';
-import { withSizedFamilies } from './sizedFamilies.js';
+} from './initialParameters.ts';
+import { meanOfCopies } from './meanOfCopies.ts';
+import { namePlaceholders } from './placeholders.ts';
+import { withSizedFamilies } from './sizedFamilies.ts';
 
 /** An update rule, with all nodes of its right sides. */
 export interface Lines extends RuleNode {

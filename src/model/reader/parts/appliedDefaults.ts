@@ -1,11 +1,11 @@
 /** Finds the rows of `defaults.ts` that a checked theorem relies on. */
 
-import { append } from '../../../common/arrays.js';
-import { TextPrinter } from '../../../language/print/text.js';
-import type { CheckedTheorem } from '../claims/checkClaims.js';
-import type { Default } from '../fields/defaults.js';
-import { impliedStarts } from '../hypotheses/initialValues.js';
-import { hasOpenHorizon } from './hypotheses.js';
+import { append } from '../../../common/arrays.ts';
+import { TextPrinter } from '../../../language/print/text.ts';
+import type { CheckedTheorem } from '../claims/checkClaims.ts';
+import type { Default } from '../fields/defaults.ts';
+import { impliedStarts } from '../hypotheses/initialValues.ts';
+import { hasOpenHorizon } from './hypotheses.ts';
 
 export function appliedDefaults(context: CheckedTheorem): Default[] {
   const { spec, run, numbers, notation } = context;

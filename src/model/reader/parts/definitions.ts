@@ -1,22 +1,22 @@
 /** Lists the definitions of a theorem as parts: its own function, its recurrences, and the other names of `where`. */
 
-import { ownValue } from '../../../common/records.js';
-import type { CheckedClaim } from '../../../language/check/claim.js';
-import { functionNamed } from '../../../language/check/oracleFunctions.js';
-import { type CheckedSequence, checkSequence } from '../../../language/check/sequence.js';
-import { HORIZON, literal, NOW, oracle, POINT, reference, SCALAR, variable } from '../../../language/ir/build.js';
-import { symbolic } from '../../../language/ir/formula.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { contains, plus, references, subexpressions } from '../../../language/ir/traverse.js';
-import { PHRASES } from '../../../language/print/phrases.js';
-import { tokenize } from '../../../language/syntax/tokenStream.js';
-import { type Equality, formulasOf, type Part } from '../../definitions/parts.js';
-import { recurrenceOf } from '../runs/formulas.js';
-import type { Run } from '../runs/run.js';
-import type { OwnFunction } from '../subjects/customFunction.js';
-import { RECURRENCES } from '../subjects/libraryQuantities.js';
-import { definingLines } from '../subjects/subject.js';
-import type { PartsPrinter } from './partsPrinter.js';
+import { ownValue } from '../../../common/records.ts';
+import type { CheckedClaim } from '../../../language/check/claim.ts';
+import { functionNamed } from '../../../language/check/oracleFunctions.ts';
+import { type CheckedSequence, checkSequence } from '../../../language/check/sequence.ts';
+import { HORIZON, literal, NOW, oracle, POINT, reference, SCALAR, variable } from '../../../language/ir/build.ts';
+import { symbolic } from '../../../language/ir/formula.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { contains, plus, references, subexpressions } from '../../../language/ir/traverse.ts';
+import { PHRASES } from '../../../language/print/phrases.ts';
+import { tokenize } from '../../../language/syntax/tokenStream.ts';
+import { type Equality, formulasOf, type Part } from '../../definitions/parts.ts';
+import { recurrenceOf } from '../runs/formulas.ts';
+import type { Run } from '../runs/run.ts';
+import type { OwnFunction } from '../subjects/customFunction.ts';
+import { RECURRENCES } from '../subjects/libraryQuantities.ts';
+import { definingLines } from '../subjects/subject.ts';
+import type { PartsPrinter } from './partsPrinter.ts';
 
 export function equationPart(name: string, { target, value }: Equality, { print }: PartsPrinter): Part {
   const text = `${print(target)} ${value.op === 'draw' ? '~' : '='} ${print(value)}`;

@@ -1,26 +1,26 @@
 /** Lists the hypotheses of a theorem as parts: assumptions on the problem, ranges of symbols, and conditions. */
 
-import { checkCondition } from '../../../language/check/condition.js';
-import { parseFormula } from '../../../language/check/formula.js';
-import { withNormAs } from '../../../language/check/storedMatrices.js';
-import { apply, HORIZON, literal, NOW, reference, variable } from '../../../language/ir/build.js';
-import { directLimit, type Limit } from '../../../language/ir/inequalities.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { Hypothesis } from '../../../language/ir/statement.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { constantIndex, mentions, plus } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { PHRASES } from '../../../language/print/phrases.js';
-import { type GroupedHypothesis, groupText, type Range, takesIntegers } from '../../../language/print/statement.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { checkRule, ruleOf, splitList, tableOf } from '../../definitions/parameterRules.js';
-import type { NumberSet, Part } from '../../definitions/parts.js';
-import { isCondition } from '../../problems/assumption.js';
-import { sizesOfShape } from '../../problems/oracles/matrixShapes.js';
-import { SIGNED, splitQualifiers } from '../assumptions/qualifiers.js';
-import type { CheckedTheorem } from '../claims/checkClaims.js';
-import { ANY_HORIZON } from './parseReading.js';
-import type { PartsPrinter } from './partsPrinter.js';
+import { checkCondition } from '../../../language/check/condition.ts';
+import { parseFormula } from '../../../language/check/formula.ts';
+import { withNormAs } from '../../../language/check/storedMatrices.ts';
+import { apply, HORIZON, literal, NOW, reference, variable } from '../../../language/ir/build.ts';
+import { directLimit, type Limit } from '../../../language/ir/inequalities.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { Hypothesis } from '../../../language/ir/statement.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { constantIndex, mentions, plus } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { PHRASES } from '../../../language/print/phrases.ts';
+import { type GroupedHypothesis, groupText, type Range, takesIntegers } from '../../../language/print/statement.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { checkRule, ruleOf, splitList, tableOf } from '../../definitions/parameterRules.ts';
+import type { NumberSet, Part } from '../../definitions/parts.ts';
+import { isCondition } from '../../problems/assumption.ts';
+import { sizesOfShape } from '../../problems/oracles/matrixShapes.ts';
+import { SIGNED, splitQualifiers } from '../assumptions/qualifiers.ts';
+import type { CheckedTheorem } from '../claims/checkClaims.ts';
+import { ANY_HORIZON } from './parseReading.ts';
+import type { PartsPrinter } from './partsPrinter.ts';
 
 /** Tests whether a claim uses the horizon, and no range or lower limit above 1 is given for it. */
 export function hasOpenHorizon({ run, system, numbers, claims }: CheckedTheorem): boolean {

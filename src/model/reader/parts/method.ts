@@ -1,22 +1,22 @@
 /** Lists the parts of a theorem's method: its initial values, its lines, and the settings of its parameters. */
 
-import type { CheckedClaim } from '../../../language/check/claim.js';
-import { COUNT, literal, NOW, reference, TIME, variable } from '../../../language/ir/build.js';
-import { expand } from '../../../language/ir/expand.js';
-import { soleSymbol } from '../../../language/ir/formula.js';
-import type { Expr, Reference, Statement, UpdateRule, Variable } from '../../../language/ir/nodes.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { allStatements, indicesOf, isQuery, mapExpressions, rewrite } from '../../../language/ir/traverse.js';
-import { nameLatex } from '../../../language/print/latexLayout.js';
-import { PHRASES } from '../../../language/print/phrases.js';
-import type { RuleNode } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { type Method, parameterFormula } from '../../definitions/method.js';
-import type { IndexRange, Part, PartOf } from '../../definitions/parts.js';
-import { impliedStarts } from '../hypotheses/initialValues.js';
-import { checkParameter } from '../runs/method.js';
-import type { Run } from '../runs/run.js';
-import type { PartsPrinter } from './partsPrinter.js';
+import type { CheckedClaim } from '../../../language/check/claim.ts';
+import { COUNT, literal, NOW, reference, TIME, variable } from '../../../language/ir/build.ts';
+import { expand } from '../../../language/ir/expand.ts';
+import { soleSymbol } from '../../../language/ir/formula.ts';
+import type { Expr, Reference, Statement, UpdateRule, Variable } from '../../../language/ir/nodes.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { allStatements, indicesOf, isQuery, mapExpressions, rewrite } from '../../../language/ir/traverse.ts';
+import { nameLatex } from '../../../language/print/latexLayout.ts';
+import { PHRASES } from '../../../language/print/phrases.ts';
+import type { RuleNode } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { type Method, parameterFormula } from '../../definitions/method.ts';
+import type { IndexRange, Part, PartOf } from '../../definitions/parts.ts';
+import { impliedStarts } from '../hypotheses/initialValues.ts';
+import { checkParameter } from '../runs/method.ts';
+import type { Run } from '../runs/run.ts';
+import type { PartsPrinter } from './partsPrinter.ts';
 
 /** @param claims - They may use values from before the start. */
 export function methodParts(run: Run, claims: readonly CheckedClaim[], printer: PartsPrinter): Part[] {

@@ -1,18 +1,18 @@
 /** Reads the lines after "Read as" back into the fields of a strict theorem. */
 
-import { minOf } from '../../../common/arrays.js';
-import { DefinitionError } from '../../../common/errors.js';
-import { withoutUndefined } from '../../../common/records.js';
-import { isOracleName } from '../../../language/check/calls.js';
-import { PHRASES } from '../../../language/print/phrases.js';
-import { allNodes, bareName } from '../../../language/syntax/ast.js';
-import { parseClaim } from '../../../language/syntax/parser.js';
-import { tokenize } from '../../../language/syntax/tokenStream.js';
-import { tableOf } from '../../definitions/parameterRules.js';
-import { splitQualifiers } from '../assumptions/qualifiers.js';
-import type { AssumptionText, Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { pointsOf } from '../methodLines/lemma.js';
-import { claimNodes } from '../methodLines/trees.js';
+import { minOf } from '../../../common/arrays.ts';
+import { DefinitionError } from '../../../common/errors.ts';
+import { withoutUndefined } from '../../../common/records.ts';
+import { isOracleName } from '../../../language/check/calls.ts';
+import { PHRASES } from '../../../language/print/phrases.ts';
+import { allNodes, bareName } from '../../../language/syntax/ast.ts';
+import { parseClaim } from '../../../language/syntax/parser.ts';
+import { tokenize } from '../../../language/syntax/tokenStream.ts';
+import { tableOf } from '../../definitions/parameterRules.ts';
+import { splitQualifiers } from '../assumptions/qualifiers.ts';
+import type { AssumptionText, Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { pointsOf } from '../methodLines/lemma.ts';
+import { claimNodes } from '../methodLines/trees.ts';
 
 /** The fields of a theorem that its reading determines. */
 export type ReadingFields = Pick<

@@ -1,12 +1,12 @@
 /** Prints the text of a theorem's parts, and prepares their formulas for typesetting. */
 
-import { FormulaError } from '../../../common/errors.js';
-import { ownValue } from '../../../common/records.js';
-import { apply, COUNTER, oracle, POINT, reference, SCALAR } from '../../../language/ir/build.js';
-import { expand } from '../../../language/ir/expand.js';
-import { unfold } from '../../../language/ir/formula.js';
-import type { Expr, Reference, Variable } from '../../../language/ir/nodes.js';
-import { withoutRegularizer, withoutRows, withRandomIterates } from '../../../language/ir/rewrites.js';
+import { FormulaError } from '../../../common/errors.ts';
+import { ownValue } from '../../../common/records.ts';
+import { apply, COUNTER, oracle, POINT, reference, SCALAR } from '../../../language/ir/build.ts';
+import { expand } from '../../../language/ir/expand.ts';
+import { unfold } from '../../../language/ir/formula.ts';
+import type { Expr, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { withoutRegularizer, withoutRows, withRandomIterates } from '../../../language/ir/rewrites.ts';
 import {
   contains,
   hasTime,
@@ -16,11 +16,11 @@ import {
   rewrite,
   substitute,
   timeOf,
-} from '../../../language/ir/traverse.js';
-import { TextPrinter } from '../../../language/print/text.js';
-import type { CheckedTheorem } from '../claims/checkClaims.js';
-import type { Run } from '../runs/run.js';
-import { inStandardForm } from '../subjects/libraryQuantities.js';
+} from '../../../language/ir/traverse.ts';
+import { TextPrinter } from '../../../language/print/text.ts';
+import type { CheckedTheorem } from '../claims/checkClaims.ts';
+import type { Run } from '../runs/run.ts';
+import { inStandardForm } from '../subjects/libraryQuantities.ts';
 
 /** Ends the name of a variable or parameter of a library method, if the theorem has another symbol of that name. */
 export const OF_METHOD = 'Method';
@@ -29,8 +29,10 @@ export class PartsPrinter {
   readonly text: TextPrinter;
   /** The definitions that only the tests need: those of constants with formulas, and of arbitrary sequences. */
   readonly hidden: readonly string[];
+  readonly context: CheckedTheorem;
 
-  constructor(readonly context: CheckedTheorem) {
+  constructor(context: CheckedTheorem) {
+    this.context = context;
     const { run, spec, notation } = context;
     this.text = new TextPrinter(notation, this.changes, spec.points !== undefined, this.nameOf);
     this.hidden = [...(spec.ofConstants ?? []), ...(run?.spec.freeSequences ?? [])];

@@ -1,7 +1,7 @@
 /** Prints the parts of a theorem as the lines after "Read as". parseReading.ts reads them back. */
 
-import { PHRASES } from '../../../language/print/phrases.js';
-import type { Part } from '../../definitions/parts.js';
+import { PHRASES } from '../../../language/print/phrases.ts';
+import type { Part } from '../../definitions/parts.ts';
 
 type Line = 'method' | 'hypotheses' | 'definitions' | 'notation' | 'claims' | 'explanation' | 'training';
 

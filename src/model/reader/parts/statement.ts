@@ -1,24 +1,24 @@
 /** Lists the parts of a theorem's statement (`definitions/parts.ts`), for all its claims or for one. */
 
-import { type CheckedClaim, checkClaim } from '../../../language/check/claim.js';
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import { conjunction, DIMENSION, NOW, reference } from '../../../language/ir/build.js';
-import { usesSymbol } from '../../../language/ir/inequalities.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { standardSymbol } from '../../../language/ir/symbolTable.js';
-import { conjuncts, isSame, isVariable, plus, shiftOf } from '../../../language/ir/traverse.js';
-import { PHRASES } from '../../../language/print/phrases.js';
-import { type Claim, checkedForm, type WorstCaseClaim } from '../../definitions/claim.js';
-import { mapFormulas, type Part, partsOfKind } from '../../definitions/parts.js';
-import { INNER_STEP } from '../../simulation/dense/stepper.js';
-import type { CheckedTheorem, EngineClaims } from '../claims/checkClaims.js';
-import type { ReadClaim } from '../claims/claims.js';
-import { type Default, isOfMethod } from '../fields/defaults.js';
-import { definitionParts, impliedDefinitions, withoutUnusedDefinitions } from './definitions.js';
-import { assumptionPart, hypothesisParts } from './hypotheses.js';
-import { methodParts, settingParts } from './method.js';
-import { PartsPrinter } from './partsPrinter.js';
-import { systemParts } from './system.js';
+import { type CheckedClaim, checkClaim } from '../../../language/check/claim.ts';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import { conjunction, DIMENSION, NOW, reference } from '../../../language/ir/build.ts';
+import { usesSymbol } from '../../../language/ir/inequalities.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { standardSymbol } from '../../../language/ir/symbolTable.ts';
+import { conjuncts, isSame, isVariable, plus, shiftOf } from '../../../language/ir/traverse.ts';
+import { PHRASES } from '../../../language/print/phrases.ts';
+import { type Claim, checkedForm, type WorstCaseClaim } from '../../definitions/claim.ts';
+import { mapFormulas, type Part, partsOfKind } from '../../definitions/parts.ts';
+import { INNER_STEP } from '../../simulation/dense/stepper.ts';
+import type { CheckedTheorem, EngineClaims } from '../claims/checkClaims.ts';
+import type { ReadClaim } from '../claims/claims.ts';
+import { type Default, isOfMethod } from '../fields/defaults.ts';
+import { definitionParts, impliedDefinitions, withoutUnusedDefinitions } from './definitions.ts';
+import { assumptionPart, hypothesisParts } from './hypotheses.ts';
+import { methodParts, settingParts } from './method.ts';
+import { PartsPrinter } from './partsPrinter.ts';
+import { systemParts } from './system.ts';
 
 /** A claim as its engine has it (`tested`), and its parts. */
 interface ListedClaim {

@@ -1,13 +1,13 @@
 /** Lists the equations of a system as parts. */
 
-import { literal, reference } from '../../../language/ir/build.js';
-import type { Equation, Reference, Variable } from '../../../language/ir/nodes.js';
-import { mentions, plus } from '../../../language/ir/traverse.js';
-import type { Equality, IndexRange, Part } from '../../definitions/parts.js';
-import { definingLines } from '../subjects/subject.js';
-import type { IndexedSystem } from '../system/subject.js';
-import { equationPart } from './definitions.js';
-import type { PartsPrinter } from './partsPrinter.js';
+import { literal, reference } from '../../../language/ir/build.ts';
+import type { Equation, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { mentions, plus } from '../../../language/ir/traverse.ts';
+import type { Equality, IndexRange, Part } from '../../definitions/parts.ts';
+import { definingLines } from '../subjects/subject.ts';
+import type { IndexedSystem } from '../system/subject.ts';
+import { equationPart } from './definitions.ts';
+import type { PartsPrinter } from './partsPrinter.ts';
 
 export function systemParts({ spec, definitions, start }: IndexedSystem, printer: PartsPrinter): Part[] {
   const { first, notation, variables, startsAtPoint } = spec;

@@ -3,13 +3,13 @@
  * of the problem. Their parameters have a dot in their names, which no symbol of a theorem has.
  */
 
-import { parseFormula } from '../../../language/check/formula.js';
-import { apply, conditional, NOW } from '../../../language/ir/build.js';
-import { mapLeaves, operation, symbolic } from '../../../language/ir/formula.js';
-import type { Limit, Trend } from '../../../language/ir/inequalities.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { isLiteral, plus } from '../../../language/ir/traverse.js';
+import { parseFormula } from '../../../language/check/formula.ts';
+import { apply, conditional, NOW } from '../../../language/ir/build.ts';
+import { mapLeaves, operation, symbolic } from '../../../language/ir/formula.ts';
+import type { Limit, Trend } from '../../../language/ir/inequalities.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { isLiteral, plus } from '../../../language/ir/traverse.ts';
 
 export interface ProposedFamily {
   /** The value of the symbol, in iteration k if it is a sequence. */

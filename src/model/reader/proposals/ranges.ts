@@ -5,20 +5,20 @@
  * limits the earlier symbols. Nothing here is trusted: `hypothesisGate.ts` tests every counterexample.
  */
 
-import { apply, COUNTER, conjunction, literal, reference } from '../../../language/ir/build.js';
-import { symbolic } from '../../../language/ir/formula.js';
-import { asInequality, type Inequality, type Limit, trendOf, usesSymbol } from '../../../language/ir/inequalities.js';
-import { constantValue, type Intervals, intervalOf, REALS, signOf } from '../../../language/ir/intervals.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { coversAll } from '../../../language/ir/ranges.js';
-import { fromIteration } from '../../../language/ir/schedule.js';
-import { narrowIntervals, solveInequality } from '../../../language/ir/solveInequality.js';
-import type { Hypotheses, Hypothesis, Sort } from '../../../language/ir/statement.js';
-import { userName } from '../../../language/ir/symbols.js';
-import * as IR from '../../../language/ir/traverse.js';
-import { intervalText } from '../../../language/print/statement.js';
-import { fail } from '../../../language/syntax/source.js';
-import { type Ends, multiplesOf, type ProposedFamily, sequencesWithin } from './families.js';
+import { apply, COUNTER, conjunction, literal, reference } from '../../../language/ir/build.ts';
+import { symbolic } from '../../../language/ir/formula.ts';
+import { asInequality, type Inequality, type Limit, trendOf, usesSymbol } from '../../../language/ir/inequalities.ts';
+import { constantValue, type Intervals, intervalOf, REALS, signOf } from '../../../language/ir/intervals.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { coversAll } from '../../../language/ir/ranges.ts';
+import { fromIteration } from '../../../language/ir/schedule.ts';
+import { narrowIntervals, solveInequality } from '../../../language/ir/solveInequality.ts';
+import type { Hypotheses, Hypothesis, Sort } from '../../../language/ir/statement.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import * as IR from '../../../language/ir/traverse.ts';
+import { intervalText } from '../../../language/print/statement.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { type Ends, multiplesOf, type ProposedFamily, sequencesWithin } from './families.ts';
 
 export interface ProposalSetting {
   /** The ranges of the symbols that the statement does not list. */
@@ -62,11 +62,12 @@ class Proposer {
   private readonly constraints: Constraint[];
   private readonly intervals: Intervals;
   private readonly proposal: Proposal;
+  private readonly statement: Hypotheses;
+  private readonly setting: ProposalSetting;
 
-  constructor(
-    private readonly statement: Hypotheses,
-    private readonly setting: ProposalSetting,
-  ) {
+  constructor(statement: Hypotheses, setting: ProposalSetting) {
+    this.statement = statement;
+    this.setting = setting;
     const { hypotheses, symbols } = statement;
     this.symbols = [...symbols.keys()];
     this.constraints = hypotheses.flatMap(

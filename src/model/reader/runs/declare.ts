@@ -1,33 +1,33 @@
 /** Declares the names of a theorem about the runs of a method, and checks its method and its definitions. */
 
-import { FormulaError } from '../../../common/errors.js';
-import { memoizeByText } from '../../../common/lazy.js';
-import { Definitions } from '../../../language/check/definitions.js';
-import { flowOf, timeDerivative } from '../../../language/check/flow.js';
-import { viewBindings } from '../../../language/check/measure.js';
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import type { Binding, Scope } from '../../../language/check/scope.js';
-import { expectSameOnEntries } from '../../../language/check/storedMatrices.js';
-import { measuredVariable, type RunDeclarations, runScope } from '../../../language/check/theoremScope.js';
-import { COUNTER, literal, POINT, SCALAR, TIME, variable } from '../../../language/ir/build.js';
-import { expand } from '../../../language/ir/expand.js';
-import type { Expr, Reference, Type, Variable } from '../../../language/ir/nodes.js';
-import { inexactGradientOf, withBestIterates, withoutRows, withRandomIterates } from '../../../language/ir/rewrites.js';
-import { symbolFor, userName } from '../../../language/ir/symbols.js';
-import { isVariable, references, timeOf } from '../../../language/ir/traverse.js';
-import { bareName, type Node, type RuleNode } from '../../../language/syntax/ast.js';
-import { fail } from '../../../language/syntax/source.js';
-import { parseRule } from '../../../language/syntax/statements.js';
-import type { ConfiguredMethod } from '../../definitions/method.js';
-import { type Requirement, requirement } from '../../problems/assumption.js';
-import { sizesOfShape } from '../../problems/oracles/matrixShapes.js';
-import { stationaryMethod } from '../methodLines/lemma.js';
-import { sourcesOf } from '../methodLines/trees.js';
-import { inStandardForm, MEASURE_HINTS } from '../subjects/libraryQuantities.js';
-import { parsedDefinitions, Quantities } from '../subjects/subject.js';
-import { MeasureTable } from './measures.js';
-import { checkParameter, pointSetting, readMethod } from './method.js';
-import type { Run, RunSpec } from './run.js';
+import { FormulaError } from '../../../common/errors.ts';
+import { memoizeByText } from '../../../common/lazy.ts';
+import { Definitions } from '../../../language/check/definitions.ts';
+import { flowOf, timeDerivative } from '../../../language/check/flow.ts';
+import { viewBindings } from '../../../language/check/measure.ts';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import type { Binding, Scope } from '../../../language/check/scope.ts';
+import { expectSameOnEntries } from '../../../language/check/storedMatrices.ts';
+import { measuredVariable, type RunDeclarations, runScope } from '../../../language/check/theoremScope.ts';
+import { COUNTER, literal, POINT, SCALAR, TIME, variable } from '../../../language/ir/build.ts';
+import { expand } from '../../../language/ir/expand.ts';
+import type { Expr, Reference, Type, Variable } from '../../../language/ir/nodes.ts';
+import { inexactGradientOf, withBestIterates, withoutRows, withRandomIterates } from '../../../language/ir/rewrites.ts';
+import { symbolFor, userName } from '../../../language/ir/symbols.ts';
+import { isVariable, references, timeOf } from '../../../language/ir/traverse.ts';
+import { bareName, type Node, type RuleNode } from '../../../language/syntax/ast.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { parseRule } from '../../../language/syntax/statements.ts';
+import type { ConfiguredMethod } from '../../definitions/method.ts';
+import { type Requirement, requirement } from '../../problems/assumption.ts';
+import { sizesOfShape } from '../../problems/oracles/matrixShapes.ts';
+import { stationaryMethod } from '../methodLines/lemma.ts';
+import { sourcesOf } from '../methodLines/trees.ts';
+import { inStandardForm, MEASURE_HINTS } from '../subjects/libraryQuantities.ts';
+import { parsedDefinitions, Quantities } from '../subjects/subject.ts';
+import { MeasureTable } from './measures.ts';
+import { checkParameter, pointSetting, readMethod } from './method.ts';
+import type { Run, RunSpec } from './run.ts';
 
 /** @throws {@link FormulaError} if a line of the method or a definition has no meaning. */
 export function declareRun(spec: RunSpec): Run {

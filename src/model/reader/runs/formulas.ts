@@ -1,28 +1,28 @@
 /** Converts the formulas of a theorem about runs to the scalar formulas that the engines read. */
 
-import { lazyRecord } from '../../../common/lazy.js';
-import type { CheckedClaim } from '../../../language/check/claim.js';
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import { type CheckedSequence, checkSequence } from '../../../language/check/sequence.js';
-import { runScope } from '../../../language/check/theoremScope.js';
-import type { UnitInference } from '../../../language/check/unitInference.js';
-import { COUNTER, conjunction, HORIZON, NOW, reference, variable } from '../../../language/ir/build.js';
-import { previousKeys, soleSymbol, symbolic, unfold } from '../../../language/ir/formula.js';
-import { isUseOf } from '../../../language/ir/inequalities.js';
-import type { Expr, Reference, Variable } from '../../../language/ir/nodes.js';
-import { firstAllowedBy, fromIteration, scheduleOf } from '../../../language/ir/schedule.js';
-import type { KnownSigns } from '../../../language/ir/signs.js';
-import { parameterKey, symbolFor } from '../../../language/ir/symbols.js';
-import { contains, isQuery, isSame, mentions, references, rewrite, substitute } from '../../../language/ir/traverse.js';
-import { startConstantText } from '../../../language/print/notation.js';
-import type { RuleNode } from '../../../language/syntax/ast.js';
-import { fail } from '../../../language/syntax/source.js';
-import { parseRule } from '../../../language/syntax/statements.js';
-import type { Measure } from '../../definitions/measure.js';
-import { termOfSequence } from '../subjects/coefficients.js';
-import { LIBRARY_MEASURES, libraryFormulaOf, RECURRENCES } from '../subjects/libraryQuantities.js';
-import { RunQuantities } from '../subjects/runQuantities.js';
-import { type Recursion, recursions } from '../subjects/sequences.js';
+import { lazyRecord } from '../../../common/lazy.ts';
+import type { CheckedClaim } from '../../../language/check/claim.ts';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import { type CheckedSequence, checkSequence } from '../../../language/check/sequence.ts';
+import { runScope } from '../../../language/check/theoremScope.ts';
+import type { UnitInference } from '../../../language/check/unitInference.ts';
+import { COUNTER, conjunction, HORIZON, NOW, reference, variable } from '../../../language/ir/build.ts';
+import { previousKeys, soleSymbol, symbolic, unfold } from '../../../language/ir/formula.ts';
+import { isUseOf } from '../../../language/ir/inequalities.ts';
+import type { Expr, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { firstAllowedBy, fromIteration, scheduleOf } from '../../../language/ir/schedule.ts';
+import type { KnownSigns } from '../../../language/ir/signs.ts';
+import { parameterKey, symbolFor } from '../../../language/ir/symbols.ts';
+import { contains, isQuery, isSame, mentions, references, rewrite, substitute } from '../../../language/ir/traverse.ts';
+import { startConstantText } from '../../../language/print/notation.ts';
+import type { RuleNode } from '../../../language/syntax/ast.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { parseRule } from '../../../language/syntax/statements.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import { termOfSequence } from '../subjects/coefficients.ts';
+import { LIBRARY_MEASURES, libraryFormulaOf, RECURRENCES } from '../subjects/libraryQuantities.ts';
+import { RunQuantities } from '../subjects/runQuantities.ts';
+import { type Recursion, recursions } from '../subjects/sequences.ts';
 import {
   type ClaimFormulas,
   checkScalar,
@@ -30,9 +30,9 @@ import {
   onlyScalars,
   scalarFormula,
   type TheoremSubject,
-} from '../subjects/subject.js';
-import type { Run } from './run.js';
-import { unitsOfMethod } from './units.js';
+} from '../subjects/subject.ts';
+import type { Run } from './run.ts';
+import { unitsOfMethod } from './units.ts';
 
 /** What follows from the hypotheses, which can only be checked once the names are declared. */
 export interface RunLimits {

@@ -3,17 +3,17 @@
  * iteration.
  */
 
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import { measuredVariable, type RunDeclarations, runScope } from '../../../language/check/theoremScope.js';
-import { NOW, variable } from '../../../language/ir/build.js';
-import type { Expr, UpdateRule, Variable } from '../../../language/ir/nodes.js';
-import { withoutRegularizer, withoutRows } from '../../../language/ir/rewrites.js';
-import type { SymbolInfo } from '../../../language/ir/symbolTable.js';
-import { references } from '../../../language/ir/traverse.js';
-import type { Measure } from '../../definitions/measure.js';
-import { RATE } from '../subjects/asymptotics.js';
-import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.js';
-import { checkScalar, type FieldName } from '../subjects/subject.js';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import { measuredVariable, type RunDeclarations, runScope } from '../../../language/check/theoremScope.ts';
+import { NOW, variable } from '../../../language/ir/build.ts';
+import type { Expr, UpdateRule, Variable } from '../../../language/ir/nodes.ts';
+import { withoutRegularizer, withoutRows } from '../../../language/ir/rewrites.ts';
+import type { SymbolInfo } from '../../../language/ir/symbolTable.ts';
+import { references } from '../../../language/ir/traverse.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import { RATE } from '../subjects/asymptotics.ts';
+import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.ts';
+import { checkScalar, type FieldName } from '../subjects/subject.ts';
 
 interface MeasureSetting {
   /** The theorem's own measures. */
@@ -28,12 +28,15 @@ interface MeasureSetting {
 export class MeasureTable {
   readonly variables = new Map<string, Variable>();
   private readonly meanings = new Map<Variable, Expr | undefined>();
+  private readonly spec: MeasureSetting;
+  private readonly rule: UpdateRule | undefined;
+  private readonly declarations: Omit<RunDeclarations, 'lookUp'>;
 
-  constructor(
-    private readonly spec: MeasureSetting,
-    private readonly rule: UpdateRule | undefined,
-    private readonly declarations: Omit<RunDeclarations, 'lookUp'>,
-  ) {}
+  constructor(spec: MeasureSetting, rule: UpdateRule | undefined, declarations: Omit<RunDeclarations, 'lookUp'>) {
+    this.spec = spec;
+    this.rule = rule;
+    this.declarations = declarations;
+  }
 
   lookUp(name: string): Variable | undefined {
     const isMeasure = LIBRARY_MEASURES.has(name) || this.spec.measures?.some(({ symbol }) => symbol === name);

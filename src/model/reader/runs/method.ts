@@ -1,19 +1,19 @@
 /** Checks a theorem's method, and the formulas of its parameters. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { UNDEFINED_SYMBOL_HINT } from '../../../language/check/references.js';
-import type { Scope } from '../../../language/check/scope.js';
-import type { RuleSetting } from '../../../language/check/updateRule.js';
-import { NOW, POINT, reference, variable } from '../../../language/ir/build.js';
-import type { Expr, Reference } from '../../../language/ir/nodes.js';
-import { hasSameShape } from '../../../language/ir/shape.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { allStatements, expressionsOf, references, rewrite } from '../../../language/ir/traverse.js';
-import { latexOf } from '../../../language/print/latex.js';
-import { nameLatex } from '../../../language/print/latexLayout.js';
-import type { RuleNode } from '../../../language/syntax/ast.js';
-import { fail } from '../../../language/syntax/source.js';
-import { parseRule } from '../../../language/syntax/statements.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { UNDEFINED_SYMBOL_HINT } from '../../../language/check/references.ts';
+import type { Scope } from '../../../language/check/scope.ts';
+import type { RuleSetting } from '../../../language/check/updateRule.ts';
+import { NOW, POINT, reference, variable } from '../../../language/ir/build.ts';
+import type { Expr, Reference } from '../../../language/ir/nodes.ts';
+import { hasSameShape } from '../../../language/ir/shape.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { allStatements, expressionsOf, references, rewrite } from '../../../language/ir/traverse.ts';
+import { latexOf } from '../../../language/print/latex.ts';
+import { nameLatex } from '../../../language/print/latexLayout.ts';
+import type { RuleNode } from '../../../language/syntax/ast.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { parseRule } from '../../../language/syntax/statements.ts';
 import {
   type BoundMethod,
   type ConfiguredMethod,
@@ -21,12 +21,12 @@ import {
   type Method,
   type MethodText,
   parameterFormula,
-} from '../../definitions/method.js';
-import { methodOfRule } from '../../simulation/define/defineMethod.js';
-import { sourcesOf } from '../methodLines/trees.js';
-import { checkScalar, familyNames, parsedDefinitions, type TheoremSubject } from '../subjects/subject.js';
-import { namedSystemOf } from '../system/namedSystem.js';
-import type { Run, RunSpec } from './run.js';
+} from '../../definitions/method.ts';
+import { methodOfRule } from '../../simulation/define/defineMethod.ts';
+import { sourcesOf } from '../methodLines/trees.ts';
+import { checkScalar, familyNames, parsedDefinitions, type TheoremSubject } from '../subjects/subject.ts';
+import { namedSystemOf } from '../system/namedSystem.ts';
+import type { Run, RunSpec } from './run.ts';
 
 /** Only the theorem's own function can have a number as its point, or name single coordinates. */
 export const pointSetting = ({ ownFunction }: RunSpec): Pick<RuleSetting, 'point' | 'numbersCoordinates'> => ({

@@ -5,21 +5,21 @@
  * defines under `where`. A "flow" is a method in continuous time, such as x' = -∇f(x).
  */
 
-import type { Definitions } from '../../../language/check/definitions.js';
-import type { Scope } from '../../../language/check/scope.js';
-import type { RunDeclarations } from '../../../language/check/theoremScope.js';
-import type { RuleSetting } from '../../../language/check/updateRule.js';
-import type { Expr, Notation, Variable } from '../../../language/ir/nodes.js';
-import type { SymbolInfo } from '../../../language/ir/symbolTable.js';
-import type { Node, RuleNode } from '../../../language/syntax/ast.js';
-import type { Measure } from '../../definitions/measure.js';
-import type { ConfiguredMethod, Method } from '../../definitions/method.js';
-import type { Requirement } from '../../problems/assumption.js';
-import type { Shape } from '../../problems/oracles/matrixShapes.js';
-import type { DefinitionNodes } from '../fields/theoremSpec.js';
-import type { OwnFunction } from '../subjects/customFunction.js';
-import type { FieldName, Quantities } from '../subjects/subject.js';
-import type { MeasureTable } from './measures.js';
+import type { Definitions } from '../../../language/check/definitions.ts';
+import type { Scope } from '../../../language/check/scope.ts';
+import type { RunDeclarations } from '../../../language/check/theoremScope.ts';
+import type { RuleSetting } from '../../../language/check/updateRule.ts';
+import type { Expr, Notation, Variable } from '../../../language/ir/nodes.ts';
+import type { SymbolInfo } from '../../../language/ir/symbolTable.ts';
+import type { Node, RuleNode } from '../../../language/syntax/ast.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import type { ConfiguredMethod, Method } from '../../definitions/method.ts';
+import type { Requirement } from '../../problems/assumption.ts';
+import type { Shape } from '../../problems/oracles/matrixShapes.ts';
+import type { DefinitionNodes } from '../fields/theoremSpec.ts';
+import type { OwnFunction } from '../subjects/customFunction.ts';
+import type { FieldName, Quantities } from '../subjects/subject.ts';
+import type { MeasureTable } from './measures.ts';
 
 export interface RunSpec {
   readonly method: Method | ConfiguredMethod | RuleNode;

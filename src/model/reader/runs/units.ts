@@ -1,15 +1,15 @@
 /** Infers the units of the variables and parameters of a method. */
 
-import { ownValue } from '../../../common/records.js';
-import type { CheckedClaim } from '../../../language/check/claim.js';
-import { UnitInference } from '../../../language/check/unitInference.js';
-import { apply, reference, variable } from '../../../language/ir/build.js';
-import { type Dimension, dimension, showDimension, standardDimensions } from '../../../language/ir/dimension.js';
-import { symbolic } from '../../../language/ir/formula.js';
-import type { Expr, Reference, Statement, Variable } from '../../../language/ir/nodes.js';
-import { userName } from '../../../language/ir/symbols.js';
-import type { Theorem } from '../../definitions/theorem.js';
-import type { Run } from './run.js';
+import { ownValue } from '../../../common/records.ts';
+import type { CheckedClaim } from '../../../language/check/claim.ts';
+import { UnitInference } from '../../../language/check/unitInference.ts';
+import { apply, reference, variable } from '../../../language/ir/build.ts';
+import { type Dimension, dimension, showDimension, standardDimensions } from '../../../language/ir/dimension.ts';
+import { symbolic } from '../../../language/ir/formula.ts';
+import type { Expr, Reference, Statement, Variable } from '../../../language/ir/nodes.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import type { Theorem } from '../../definitions/theorem.ts';
+import type { Run } from './run.ts';
 
 /** Returns the units that follow from the lines of the method and from the formulas of its parameters. */
 export function unitsOfMethod(run: Run, withFamilies: (expr: Expr) => Expr): UnitInference {

@@ -7,12 +7,12 @@
  * becomes a case of the rule.
  */
 
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import type { Notation } from '../../../language/ir/nodes.js';
-import { allNodes, type DefinitionNode, type Node } from '../../../language/syntax/ast.js';
-import { fail, spanText } from '../../../language/syntax/source.js';
-import { parseDefinition } from '../../../language/syntax/statements.js';
-import type { Equation } from '../formulas/relations.js';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import type { Notation } from '../../../language/ir/nodes.ts';
+import { allNodes, type DefinitionNode, type Node } from '../../../language/syntax/ast.ts';
+import { fail, spanText } from '../../../language/syntax/source.ts';
+import { parseDefinition } from '../../../language/syntax/statements.ts';
+import type { Equation } from '../formulas/relations.ts';
 
 type Equality = Extract<Equation, { kind: 'equation' }>;
 

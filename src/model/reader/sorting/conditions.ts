@@ -3,8 +3,8 @@
  * Nothing is solved or simplified here.
  */
 
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { isReserved } from '../../../language/ir/symbols.js';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { isReserved } from '../../../language/ir/symbols.ts';
 import {
   allNodes,
   bareName,
@@ -15,14 +15,14 @@ import {
   replaceNodes,
   type SetNode,
   ungrouped,
-} from '../../../language/syntax/ast.js';
-import { fail, type Span, spanText } from '../../../language/syntax/source.js';
-import type { FreeSymbol, WrittenCondition } from '../fields/theoremSpec.js';
-import { Quantifiers } from '../formulas/quantifiers.js';
-import { comparison, headOf, NUMBER_SETS, numeral, type Relation, sidesOf } from '../formulas/relations.js';
-import { checkNumbers, symbolOf, symbolsIn } from '../formulas/scalars.js';
-import { numberedTerm } from '../methodLines/initialParameters.js';
-import type { Equations, RelationSetting } from './equations.js';
+} from '../../../language/syntax/ast.ts';
+import { fail, type Span, spanText } from '../../../language/syntax/source.ts';
+import type { FreeSymbol, WrittenCondition } from '../fields/theoremSpec.ts';
+import { Quantifiers } from '../formulas/quantifiers.ts';
+import { comparison, headOf, NUMBER_SETS, numeral, type Relation, sidesOf } from '../formulas/relations.ts';
+import { checkNumbers, symbolOf, symbolsIn } from '../formulas/scalars.ts';
+import { numberedTerm } from '../methodLines/initialParameters.ts';
+import type { Equations, RelationSetting } from './equations.ts';
 
 type Membership = Extract<Relation, { kind: 'member' }>;
 type NamedSet = Extract<SetNode, { kind: 'named' }>;
@@ -33,12 +33,14 @@ export class Conditions {
   /** The smallest horizon, if a hypothesis such as `T >= 0` repeats or replaces the default 1. */
   leastHorizon?: number;
   private readonly quantifiers: Quantifiers;
+  private readonly relations: readonly Relation[];
+  private readonly equations: Equations;
+  private readonly setting: RelationSetting;
 
-  constructor(
-    private readonly relations: readonly Relation[],
-    private readonly equations: Equations,
-    private readonly setting: RelationSetting,
-  ) {
+  constructor(relations: readonly Relation[], equations: Equations, setting: RelationSetting) {
+    this.relations = relations;
+    this.equations = equations;
+    this.setting = setting;
     this.quantifiers = new Quantifiers(relations, equations, setting);
     for (const relation of relations)
       if (!equations.absorbs(relation) && !this.quantifiers.absorbs(relation))

@@ -25,13 +25,13 @@
  * leave R without one. And m_t is a state that must be updated in each iteration, together with x_t.
  */
 
-import { ownValue } from '../../../common/records.js';
-import { isOptimalValue, labelledName, spellings, splitIndexSuffix } from '../../../language/check/references.js';
-import { GRADIENT_NAMES } from '../../../language/check/samples.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { rejectReset } from '../../../language/check/validateRule.js';
-import { isScalarFunction } from '../../../language/ir/functions.js';
-import type { Notation } from '../../../language/ir/nodes.js';
+import { ownValue } from '../../../common/records.ts';
+import { isOptimalValue, labelledName, spellings, splitIndexSuffix } from '../../../language/check/references.ts';
+import { GRADIENT_NAMES } from '../../../language/check/samples.ts';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { rejectReset } from '../../../language/check/validateRule.ts';
+import { isScalarFunction } from '../../../language/ir/functions.ts';
+import type { Notation } from '../../../language/ir/nodes.ts';
 import {
   allNodes,
   bareName,
@@ -45,8 +45,8 @@ import {
   replaceNodes,
   type StatementNode,
   ungrouped,
-} from '../../../language/syntax/ast.js';
-import { fail, replacing, spanText } from '../../../language/syntax/source.js';
+} from '../../../language/syntax/ast.ts';
+import { fail, replacing, spanText } from '../../../language/syntax/source.ts';
 import {
   type Equation,
   headOf,
@@ -56,10 +56,10 @@ import {
   type Relation,
   sidesOf,
   statementOf,
-} from '../formulas/relations.js';
-import { checkNumbers, excerpt, printed, symbolOf, symbolsIn } from '../formulas/scalars.js';
-import { numberedTerm } from '../methodLines/initialParameters.js';
-import { type BackwardRecurrence, backwardRecurrences, expectNoLastTerm } from './backwardRecurrences.js';
+} from '../formulas/relations.ts';
+import { checkNumbers, excerpt, printed, symbolOf, symbolsIn } from '../formulas/scalars.ts';
+import { numberedTerm } from '../methodLines/initialParameters.ts';
+import { type BackwardRecurrence, backwardRecurrences, expectNoLastTerm } from './backwardRecurrences.ts';
 
 export interface RelationSetting {
   /** The symbols for the number of components. */
@@ -107,11 +107,12 @@ export class Equations {
   private readonly defined: Set<string>;
   /** The symbols as their definitions write them, by their keys. */
   private readonly written = new Map<string, Node>();
+  private readonly relations: readonly Relation[];
+  private readonly setting: RelationSetting;
 
-  constructor(
-    private readonly relations: readonly Relation[],
-    private readonly setting: RelationSetting,
-  ) {
+  constructor(relations: readonly Relation[], setting: RelationSetting) {
+    this.relations = relations;
+    this.setting = setting;
     // Drop the trivial equations, and set the lines of the method aside.
     const stated = relations.filter(isEquation).filter((equation) => !this.isTrivial(equation));
     const backward = setting.notation ? backwardRecurrences(stated, setting.notation) : [];

@@ -7,13 +7,13 @@
  * entry, and `lengths` has n and d.
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { didYouMean } from '../../../common/suggestions.js';
-import { freeSymbols } from '../../../language/ir/formula.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { endValue, integerRange, numberOf, ruleOf, tableOf } from '../../definitions/parameterRules.js';
-import type { Rules } from '../fields/theoremSpec.js';
-import { checkNumbers } from '../formulas/scalars.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { didYouMean } from '../../../common/suggestions.ts';
+import { freeSymbols } from '../../../language/ir/formula.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { endValue, integerRange, numberOf, ruleOf, tableOf } from '../../definitions/parameterRules.ts';
+import type { Rules } from '../fields/theoremSpec.ts';
+import { checkNumbers } from '../formulas/scalars.ts';
 
 /** The largest horizon that is tested if a theorem gives none. */
 export const DEFAULT_HORIZON = 40;

@@ -1,11 +1,11 @@
 /** The long-run behavior of a method on a quadratic: whether it converges, its rate, and its stationary variance. */
 
-import type { Variable } from '../../../language/ir/nodes.js';
-import type { SymbolInfo } from '../../../language/ir/symbolTable.js';
-import { isApply, references } from '../../../language/ir/traverse.js';
-import type { BoundMethod } from '../../definitions/method.js';
-import { computation } from '../../library/computations/computation.js';
-import { viewName } from '../../simulation/compile/updateRule.js';
+import type { Variable } from '../../../language/ir/nodes.ts';
+import type { SymbolInfo } from '../../../language/ir/symbolTable.ts';
+import { isApply, references } from '../../../language/ir/traverse.ts';
+import type { BoundMethod } from '../../definitions/method.ts';
+import { computation } from '../../library/computations/computation.ts';
+import { viewName } from '../../simulation/compile/updateRule.ts';
 
 export const RATE = 'rate';
 

@@ -9,15 +9,15 @@
  * horizon. The table is kept until one of those symbols changes, so a run takes O(T) operations and not O(T^2).
  */
 
-import { countWork, withoutCounting } from '../../../common/work.js';
-import { COUNTER, HORIZON, reference, SCALAR } from '../../../language/ir/build.js';
-import { compile, freeSymbols, leavesOf, symbolic, type Values, valueKey } from '../../../language/ir/formula.js';
-import type { Expr, ExprOf, Reference } from '../../../language/ir/nodes.js';
-import { substitute, timeOf } from '../../../language/ir/traverse.js';
-import { fail } from '../../../language/syntax/source.js';
-import type { Arithmetic } from '../../../numerics/arithmetic.js';
-import { expectFewTerms } from '../../simulation/termLimit.js';
-import { type Recursion, tabulateSequences } from './sequences.js';
+import { countWork, withoutCounting } from '../../../common/work.ts';
+import { COUNTER, HORIZON, reference, SCALAR } from '../../../language/ir/build.ts';
+import { compile, freeSymbols, leavesOf, symbolic, type Values, valueKey } from '../../../language/ir/formula.ts';
+import type { Expr, ExprOf, Reference } from '../../../language/ir/nodes.ts';
+import { substitute, timeOf } from '../../../language/ir/traverse.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import type { Arithmetic } from '../../../numerics/arithmetic.ts';
+import { expectFewTerms } from '../../simulation/termLimit.ts';
+import { type Recursion, tabulateSequences } from './sequences.ts';
 
 const TERM_WORK = 10;
 

@@ -3,13 +3,13 @@
  * theorem makes assumptions about p and q, such as 'convex@p', whose "target" is the name after the @.
  */
 
-import { checkComposite } from '../../../language/check/condition.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isApply, isQuery } from '../../../language/ir/traverse.js';
-import { allNodes, bareName } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import type { Requirement } from '../../problems/assumption.js';
-import type { DefinitionNodes } from '../fields/theoremSpec.js';
+import { checkComposite } from '../../../language/check/condition.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isApply, isQuery } from '../../../language/ir/traverse.ts';
+import { allNodes, bareName } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import type { Requirement } from '../../problems/assumption.ts';
+import type { DefinitionNodes } from '../fields/theoremSpec.ts';
 
 /**
  * Returns, by name, the formula of each function of x in `where` that calls a function with assumptions or an earlier

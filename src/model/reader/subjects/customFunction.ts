@@ -5,35 +5,35 @@
  * assumptions that it satisfies, with their constants, which are estimated numerically.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { DefinitionError, formatValue } from '../../../common/errors.js';
-import { ownValue } from '../../../common/records.js';
-import { type CheckedFunction, checkObjective, type FUNCTION_FIELDS } from '../../../language/check/objective.js';
-import { DIMENSION, reference } from '../../../language/ir/build.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import type { SymbolInfo } from '../../../language/ir/symbolTable.js';
-import { isScalar, rewrite } from '../../../language/ir/traverse.js';
-import { type DefinitionNode, formulaOfDefinition } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { type DenseValue, mapEntries } from '../../../numerics/denseValues.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { pow } from '../../../numerics/pow.js';
-import { stream } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import type { CaseSpec } from '../../definitions/caseSpec.js';
-import { endValue, integerRange, numberOf, ruleOf, splitList, tableOf } from '../../definitions/parameterRules.js';
-import { assumptions } from '../../library/assumptions.js';
-import { between } from '../../library/computations/shapes.js';
-import type { Requirement } from '../../problems/assumption.js';
-import { generic, perField } from '../../problems/functions/buildingBlock.js';
-import { choice, type InstanceGenerator, integer, list, record, tuple } from '../../problems/generators.js';
-import type { Objective, Problem } from '../../problems/problem.js';
-import type { Scenario } from '../../problems/scenario.js';
-import { DenseCompiler, Evaluation } from '../../simulation/dense/evaluator.js';
-import type { DefinitionNodes, Rules } from '../fields/theoremSpec.js';
-import { type ExplicitFunction, estimate } from './estimatedConstants.js';
-import { type FieldName, parsedDefinitions } from './subject.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { DefinitionError, formatValue } from '../../../common/errors.ts';
+import { ownValue } from '../../../common/records.ts';
+import { type CheckedFunction, checkObjective, type FUNCTION_FIELDS } from '../../../language/check/objective.ts';
+import { DIMENSION, reference } from '../../../language/ir/build.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import type { SymbolInfo } from '../../../language/ir/symbolTable.ts';
+import { isScalar, rewrite } from '../../../language/ir/traverse.ts';
+import { type DefinitionNode, formulaOfDefinition } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { type DenseValue, mapEntries } from '../../../numerics/denseValues.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { stream } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import type { CaseSpec } from '../../definitions/caseSpec.ts';
+import { endValue, integerRange, numberOf, ruleOf, splitList, tableOf } from '../../definitions/parameterRules.ts';
+import { assumptions } from '../../library/assumptions.ts';
+import { between } from '../../library/computations/shapes.ts';
+import type { Requirement } from '../../problems/assumption.ts';
+import { generic, perField } from '../../problems/functions/buildingBlock.ts';
+import { choice, type InstanceGenerator, integer, list, record, tuple } from '../../problems/generators.ts';
+import type { Objective, Problem } from '../../problems/problem.ts';
+import type { Scenario } from '../../problems/scenario.ts';
+import { DenseCompiler, Evaluation } from '../../simulation/dense/evaluator.ts';
+import type { DefinitionNodes, Rules } from '../fields/theoremSpec.ts';
+import { type ExplicitFunction, estimate } from './estimatedConstants.ts';
+import { type FieldName, parsedDefinitions } from './subject.ts';
 
 /** The default range of each coordinate of the initial point. */
 const START = '[-4, 4]';
@@ -76,11 +76,12 @@ export class OwnFunction {
     compiler: new DenseCompiler(A),
     codes: new Map<Expr, (evaluation: Evaluation) => DenseValue>(),
   }));
+  private spec: FunctionSpec;
+  private readonly at: FieldName;
 
-  constructor(
-    private spec: FunctionSpec,
-    private readonly at: FieldName,
-  ) {
+  constructor(spec: FunctionSpec, at: FieldName) {
+    this.spec = spec;
+    this.at = at;
     const { fields, parameters } = spec;
     const formulaOf = (field: keyof FunctionSpec['fields']) => fields[field] && formulaOfDefinition(fields[field]);
     const starts = splitList(parameters.x0).map((text) => ruleOf(tableOf(text || START).item, at('parameters.x0')));

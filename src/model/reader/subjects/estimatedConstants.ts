@@ -3,15 +3,15 @@
  * points.
  */
 
-import { hypotOf } from '../../../common/arrays.js';
-import { reference, variable } from '../../../language/ir/build.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { isApply, isQuery, references, rewrite, subexpressions } from '../../../language/ir/traverse.js';
-import { pow } from '../../../numerics/pow.js';
-import { stream } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Assumption } from '../../problems/assumption.js';
-import { DenseCompiler, Evaluation } from '../../simulation/dense/evaluator.js';
+import { hypotOf } from '../../../common/arrays.ts';
+import { reference, variable } from '../../../language/ir/build.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { isApply, isQuery, references, rewrite, subexpressions } from '../../../language/ir/traverse.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { stream } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Assumption } from '../../problems/assumption.ts';
+import { DenseCompiler, Evaluation } from '../../simulation/dense/evaluator.ts';
 
 type Point = readonly number[];
 
@@ -86,12 +86,10 @@ class Inequality {
   private readonly sides: readonly ((evaluation: Evaluation) => unknown)[];
   /** The sum of the absolute function values in the last evaluation. */
   private magnitude = 0;
+  private readonly f: ExplicitFunction;
 
-  constructor(
-    inequality: Expr,
-    private readonly f: ExplicitFunction,
-    constant?: string,
-  ) {
+  constructor(inequality: Expr, f: ExplicitFunction, constant?: string) {
+    this.f = f;
     const free = [...new Set(references(inequality).map((use) => use.variable))].filter(
       ({ name }) => name !== constant,
     );

@@ -6,28 +6,28 @@
  * quantity that the computation computes.
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import type { CheckedClaim } from '../../../language/check/claim.js';
-import { Definitions } from '../../../language/check/definitions.js';
-import type { Scope } from '../../../language/check/scope.js';
-import { dataScope } from '../../../language/check/theoremScope.js';
-import { conjunction, literal, reference } from '../../../language/ir/build.js';
-import { isClosedForm } from '../../../language/ir/closedForm.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { isScalarOperation, isTrue } from '../../../language/ir/scalarOperations.js';
-import type { SymbolInfo } from '../../../language/ir/symbolTable.js';
-import { subexpressions } from '../../../language/ir/traverse.js';
-import { type DenseValue, mapEntries } from '../../../numerics/denseValues.js';
-import type { Streams } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import type { CaseSpec } from '../../definitions/caseSpec.js';
-import { tableOf } from '../../definitions/parameterRules.js';
-import type { Measurements } from '../../definitions/theorem.js';
-import { type Computation, computation } from '../../library/computations/computation.js';
-import { shapeOf } from '../../library/computations/shapes.js';
-import { cachingCompiler, Evaluation } from '../../simulation/dense/evaluator.js';
-import type { DefinitionNodes, Rules } from '../fields/theoremSpec.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import type { CheckedClaim } from '../../../language/check/claim.ts';
+import { Definitions } from '../../../language/check/definitions.ts';
+import type { Scope } from '../../../language/check/scope.ts';
+import { dataScope } from '../../../language/check/theoremScope.ts';
+import { conjunction, literal, reference } from '../../../language/ir/build.ts';
+import { isClosedForm } from '../../../language/ir/closedForm.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { isScalarOperation, isTrue } from '../../../language/ir/scalarOperations.ts';
+import type { SymbolInfo } from '../../../language/ir/symbolTable.ts';
+import { subexpressions } from '../../../language/ir/traverse.ts';
+import { type DenseValue, mapEntries } from '../../../numerics/denseValues.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import type { CaseSpec } from '../../definitions/caseSpec.ts';
+import { tableOf } from '../../definitions/parameterRules.ts';
+import type { Measurements } from '../../definitions/theorem.ts';
+import { type Computation, computation } from '../../library/computations/computation.ts';
+import { shapeOf } from '../../library/computations/shapes.ts';
+import { cachingCompiler, Evaluation } from '../../simulation/dense/evaluator.ts';
+import type { DefinitionNodes, Rules } from '../fields/theoremSpec.ts';
 import {
   type ClaimFormulas,
   type FieldName,
@@ -36,7 +36,7 @@ import {
   Quantities,
   scalarFormula,
   type TheoremSubject,
-} from './subject.js';
+} from './subject.ts';
 
 type Value = number | readonly Value[];
 type Instance = Readonly<Record<string, Value>>;
@@ -67,11 +67,10 @@ export class GivenData implements TheoremSubject {
   private readonly quantities = new Map<string, Expr>();
   private readonly unnamed = new Quantities('#');
   private readonly code = cachingCompiler();
+  private readonly spec: DataSpec;
 
-  constructor(
-    private readonly spec: DataSpec,
-    at: FieldName,
-  ) {
+  constructor(spec: DataSpec, at: FieldName) {
+    this.spec = spec;
     const ranges = Object.entries(spec.parameters).map(([name, range]) => [name, String(range)] as const);
     if (ranges.length === 0)
       throw new DefinitionError({

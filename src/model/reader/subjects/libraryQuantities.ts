@@ -3,14 +3,14 @@
  * f*`. Performance estimation and the proofs know these quantities by name.
  */
 
-import { parseFormula } from '../../../language/check/formula.js';
-import { checkMeasureAlone } from '../../../language/check/measure.js';
-import { measuredVariable } from '../../../language/check/theoremScope.js';
-import { apply, COUNTER, literal, NOW, oracle, reference, SCALAR, variable } from '../../../language/ir/build.js';
-import { soleSymbol } from '../../../language/ir/formula.js';
-import type { Expr, ExprOf } from '../../../language/ir/nodes.js';
-import { withoutRegularizer } from '../../../language/ir/rewrites.js';
-import { shapeOf } from '../../../language/ir/shape.js';
+import { parseFormula } from '../../../language/check/formula.ts';
+import { checkMeasureAlone } from '../../../language/check/measure.ts';
+import { measuredVariable } from '../../../language/check/theoremScope.ts';
+import { apply, COUNTER, literal, NOW, oracle, reference, SCALAR, variable } from '../../../language/ir/build.ts';
+import { soleSymbol } from '../../../language/ir/formula.ts';
+import type { Expr, ExprOf } from '../../../language/ir/nodes.ts';
+import { withoutRegularizer } from '../../../language/ir/rewrites.ts';
+import { shapeOf } from '../../../language/ir/shape.ts';
 import {
   contains,
   isApply,
@@ -20,10 +20,10 @@ import {
   plus,
   rewrite,
   substitute,
-} from '../../../language/ir/traverse.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import type { Measure } from '../../definitions/measure.js';
-import * as library from '../../library/measures/index.generated.js';
+} from '../../../language/ir/traverse.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import * as library from '../../library/measures/index.generated.ts';
 
 export const LIBRARY_MEASURES: ReadonlyMap<string, Measure> = new Map(
   Object.values(library).map((measure) => [measure.symbol, measure]),

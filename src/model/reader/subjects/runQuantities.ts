@@ -6,17 +6,17 @@
  * - f*, and a "schedule" is a parameter of the method, which may depend on k.
  */
 
-import { lazyRecord } from '../../../common/lazy.js';
-import type { UnitInference } from '../../../language/check/unitInference.js';
-import { apply, COUNTER, literal, NOW, reference } from '../../../language/ir/build.js';
-import { showDimension } from '../../../language/ir/dimension.js';
-import { leavesOf, mapLeaves, soleSymbol, storedTime } from '../../../language/ir/formula.js';
-import type { Expr, Notation, Reference, Variable } from '../../../language/ir/nodes.js';
-import { isRandom } from '../../../language/ir/randomness.js';
-import { isScalarOperation } from '../../../language/ir/scalarOperations.js';
-import { isNonNegative, type KnownSigns } from '../../../language/ir/signs.js';
-import { isReserved } from '../../../language/ir/symbols.js';
-import { isOfRun } from '../../../language/ir/time.js';
+import { lazyRecord } from '../../../common/lazy.ts';
+import type { UnitInference } from '../../../language/check/unitInference.ts';
+import { apply, COUNTER, literal, NOW, reference } from '../../../language/ir/build.ts';
+import { showDimension } from '../../../language/ir/dimension.ts';
+import { leavesOf, mapLeaves, soleSymbol, storedTime } from '../../../language/ir/formula.ts';
+import type { Expr, Notation, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { isRandom } from '../../../language/ir/randomness.ts';
+import { isScalarOperation } from '../../../language/ir/scalarOperations.ts';
+import { isNonNegative, type KnownSigns } from '../../../language/ir/signs.ts';
+import { isReserved } from '../../../language/ir/symbols.ts';
+import { isOfRun } from '../../../language/ir/time.ts';
 import {
   constantIndex,
   contains,
@@ -32,17 +32,17 @@ import {
   rewrite,
   substitute,
   timeOf,
-} from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { latexOf } from '../../../language/print/latex.js';
-import { fail } from '../../../language/syntax/source.js';
-import type { Measure } from '../../definitions/measure.js';
-import { compileQuantity } from '../../simulation/compile/quantity.js';
-import { roundingError } from '../../simulation/compile/rounding.js';
-import { sumOrProduct } from './coefficients.js';
-import type { OwnFunction } from './customFunction.js';
-import { libraryFormulaOf, usesValueOf } from './libraryQuantities.js';
-import { onlyScalars, type Quantities, scalarFormula } from './subject.js';
+} from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { latexOf } from '../../../language/print/latex.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import { compileQuantity } from '../../simulation/compile/quantity.ts';
+import { roundingError } from '../../simulation/compile/rounding.ts';
+import { sumOrProduct } from './coefficients.ts';
+import type { OwnFunction } from './customFunction.ts';
+import { libraryFormulaOf, usesValueOf } from './libraryQuantities.ts';
+import { onlyScalars, type Quantities, scalarFormula } from './subject.ts';
 
 export interface QuantitySetting {
   readonly iterate: Variable;
@@ -70,11 +70,13 @@ function storedTimeOf(use: Reference): ReturnType<typeof storedTime> {
 export class RunQuantities {
   /** The measures of the quantities that the library does not have, by their symbol. */
   readonly measures = new Map<string, Measure>();
+  private readonly setting: QuantitySetting;
+  private readonly quantities: Quantities;
 
-  constructor(
-    private readonly setting: QuantitySetting,
-    private readonly quantities: Quantities,
-  ) {}
+  constructor(setting: QuantitySetting, quantities: Quantities) {
+    this.setting = setting;
+    this.quantities = quantities;
+  }
 
   formula = (expr: Expr): Expr => {
     // If a formula also uses the initial value of another variable, Delta is replaced by the measure `gap` at iteration

@@ -3,12 +3,12 @@
  * that claims can read at every iteration of a run.
  */
 
-import { compile, type Values } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { nameLatex } from '../../../language/print/latexLayout.js';
-import type { Scalar, Scalars } from '../../../numerics/spaces/space.js';
-import type { Measure } from '../../definitions/measure.js';
+import { compile, type Values } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { nameLatex } from '../../../language/print/latexLayout.ts';
+import type { Scalar, Scalars } from '../../../numerics/spaces/space.ts';
+import type { Measure } from '../../definitions/measure.ts';
 
 /** S_0 = boundary and S_{k+1} = rule, or S_T = boundary and S_k = rule. The rule uses the neighboring values. */
 export interface Recursion {

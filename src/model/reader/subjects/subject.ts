@@ -9,23 +9,23 @@
  * `keyOf` returns the same text for equal expressions.
  */
 
-import type { CheckedClaim } from '../../../language/check/claim.js';
-import { Definitions, type ParsedDefinition } from '../../../language/check/definitions.js';
-import { expectScalar } from '../../../language/check/operators.js';
-import type { Scope } from '../../../language/check/scope.js';
-import { computationScope } from '../../../language/check/theoremScope.js';
-import { apply, literal, NOW, reference, TIME, variable } from '../../../language/ir/build.js';
-import { expand } from '../../../language/ir/expand.js';
-import { notScalar, symbolic } from '../../../language/ir/formula.js';
-import type { Equation, Expr, Notation, Variable } from '../../../language/ir/nodes.js';
-import { isScalarOperation } from '../../../language/ir/scalarOperations.js';
-import { hasTime, isScalar, keyOf, plus, subexpressions } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { bareName } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import type { Source } from '../../../language/syntax/source.js';
-import type { DefiningLine, Theorem } from '../../definitions/theorem.js';
-import type { DefinitionNodes } from '../fields/theoremSpec.js';
+import type { CheckedClaim } from '../../../language/check/claim.ts';
+import { Definitions, type ParsedDefinition } from '../../../language/check/definitions.ts';
+import { expectScalar } from '../../../language/check/operators.ts';
+import type { Scope } from '../../../language/check/scope.ts';
+import { computationScope } from '../../../language/check/theoremScope.ts';
+import { apply, literal, NOW, reference, TIME, variable } from '../../../language/ir/build.ts';
+import { expand } from '../../../language/ir/expand.ts';
+import { notScalar, symbolic } from '../../../language/ir/formula.ts';
+import type { Equation, Expr, Notation, Variable } from '../../../language/ir/nodes.ts';
+import { isScalarOperation } from '../../../language/ir/scalarOperations.ts';
+import { hasTime, isScalar, keyOf, plus, subexpressions } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { bareName } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import type { Source } from '../../../language/syntax/source.ts';
+import type { DefiningLine, Theorem } from '../../definitions/theorem.ts';
+import type { DefinitionNodes } from '../fields/theoremSpec.ts';
 
 /** Names a field of the theorem in an error: 'theorem "Heavy ball", claims.cycle'. */
 export type FieldName = (field: string) => string;
@@ -137,9 +137,12 @@ export const onlyScalars = (part: Expr): undefined => (isScalarOperation(part) ?
 /** The variables that stand for quantities without a name. Equal expressions share a variable. */
 export class Quantities {
   private readonly byKey = new Map<string, Variable>();
+  private readonly prefix: `#${string}`;
 
   /** @param prefix - Starts the symbols of the variables. No name of a user starts with `#`. */
-  constructor(private readonly prefix: `#${string}`) {}
+  constructor(prefix: `#${string}`) {
+    this.prefix = prefix;
+  }
 
   /** @param isOfRun - Whether the quantity is measured after every iteration. */
   variableFor(expression: Expr, notation: Notation | undefined, isOfRun = false): Variable {

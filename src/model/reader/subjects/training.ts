@@ -1,10 +1,10 @@
 /** Completes a theorem about generalization: its n is a parameter, and its problems are populations. */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { checkMeasureAlone } from '../../../language/check/measure.js';
-import { apply, COUNT, literal, sampledComponent } from '../../../language/ir/build.js';
-import { evaluate, freeSymbols, isAffine, keysOfMeasure, symbolic } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { checkMeasureAlone } from '../../../language/check/measure.ts';
+import { apply, COUNT, literal, sampledComponent } from '../../../language/ir/build.ts';
+import { evaluate, freeSymbols, isAffine, keysOfMeasure, symbolic } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
 import {
   allStatements,
   conjuncts,
@@ -12,17 +12,17 @@ import {
   expressionsOf,
   isQuery,
   isVariable,
-} from '../../../language/ir/traverse.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { type Claim, hasSamplingBound } from '../../definitions/claim.js';
-import type { Measure } from '../../definitions/measure.js';
-import type { Part } from '../../definitions/parts.js';
-import type { ParameterRule, Theorem } from '../../definitions/theorem.js';
-import { assumptions as library } from '../../library/assumptions.js';
-import { generalizationGap, uniformStability } from '../../library/measures/generalization.js';
-import { conditionAssumption, isCondition, type Requirement } from '../../problems/assumption.js';
-import { PROBE, REPLACED } from '../../simulation/setup/training.js';
-import type { FieldName } from './subject.js';
+} from '../../../language/ir/traverse.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { type Claim, hasSamplingBound } from '../../definitions/claim.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import type { Part } from '../../definitions/parts.ts';
+import type { ParameterRule, Theorem } from '../../definitions/theorem.ts';
+import { assumptions as library } from '../../library/assumptions.ts';
+import { generalizationGap, uniformStability } from '../../library/measures/generalization.ts';
+import { conditionAssumption, isCondition, type Requirement } from '../../problems/assumption.ts';
+import { PROBE, REPLACED } from '../../simulation/setup/training.ts';
+import type { FieldName } from './subject.ts';
 
 /**
  * Besides the properties of each loss, these hold for every training set, or are about the population by definition.

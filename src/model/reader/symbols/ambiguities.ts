@@ -12,10 +12,10 @@
  * symbols the theorem declares, and runs once after either reader has sorted the hypotheses.
  */
 
-import { GREEK } from '../../../common/greek.js';
-import { functionNamed } from '../../../language/check/oracleFunctions.js';
-import { flattened, nodesOfStatement, offsetOf, operandNodes, targetNodes } from '../../../language/check/targets.js';
-import { isScalarFunction } from '../../../language/ir/functions.js';
+import { GREEK } from '../../../common/greek.ts';
+import { functionNamed } from '../../../language/check/oracleFunctions.ts';
+import { flattened, nodesOfStatement, offsetOf, operandNodes, targetNodes } from '../../../language/check/targets.ts';
+import { isScalarFunction } from '../../../language/ir/functions.ts';
 import {
   allNodes,
   bareName,
@@ -24,23 +24,23 @@ import {
   type Node,
   structureOf,
   ungrouped,
-} from '../../../language/syntax/ast.js';
-import { parseClaim } from '../../../language/syntax/parser.js';
-import { expectWholeSet } from '../../../language/syntax/sets.js';
-import { adding, between, fail, replacing, spanText } from '../../../language/syntax/source.js';
-import { parseStatements } from '../../../language/syntax/statements.js';
-import { consequencesOf } from '../assumptions/assumptions.js';
-import { partsOf } from '../assumptions/implied.js';
-import type { Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { namesIn, nodesIn } from '../formulas/nodes.js';
-import { headOf, sidesOf } from '../formulas/relations.js';
-import { claimNodes, formulaSources } from '../methodLines/trees.js';
-import { constantsOf } from '../sorting/parse.js';
-import type { SortedTheorem } from '../sorting/sort.js';
-import type { FieldName } from '../subjects/subject.js';
-import { expectSizesOfDraws } from './drawSizes.js';
-import { isDefined } from './openSymbols.js';
-import { type WrittenText, writtenText } from './uniqueMeaning.js';
+} from '../../../language/syntax/ast.ts';
+import { parseClaim } from '../../../language/syntax/parser.ts';
+import { expectWholeSet } from '../../../language/syntax/sets.ts';
+import { adding, between, fail, replacing, spanText } from '../../../language/syntax/source.ts';
+import { parseStatements } from '../../../language/syntax/statements.ts';
+import { consequencesOf } from '../assumptions/assumptions.ts';
+import { partsOf } from '../assumptions/implied.ts';
+import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { namesIn, nodesIn } from '../formulas/nodes.ts';
+import { headOf, sidesOf } from '../formulas/relations.ts';
+import { claimNodes, formulaSources } from '../methodLines/trees.ts';
+import { constantsOf } from '../sorting/parse.ts';
+import type { SortedTheorem } from '../sorting/sort.ts';
+import type { FieldName } from '../subjects/subject.ts';
+import { expectSizesOfDraws } from './drawSizes.ts';
+import { isDefined } from './openSymbols.ts';
+import { type WrittenText, writtenText } from './uniqueMeaning.ts';
 
 /**
  * Rejects what neither reader may interpret, before one of them is chosen.

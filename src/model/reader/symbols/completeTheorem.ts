@@ -25,24 +25,24 @@
  * eta. Nor does one hypothesis tell what its symbols are: in `eta <= 1/L`, eta is free, but the problem determines L.
  */
 
-import { DefinitionError, type ErrorFacts } from '../../../common/errors.js';
-import { GREEK } from '../../../common/greek.js';
-import { problemScope } from '../../../language/check/prelude.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { HORIZON, oracleIndices, POINT, sampledComponent } from '../../../language/ir/build.js';
-import type { Recognition } from '../../../language/ir/statement.js';
-import { allNodes, type Node } from '../../../language/syntax/ast.js';
-import { COMMANDS } from '../../../language/syntax/commands.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { adding, fail, spanText } from '../../../language/syntax/source.js';
-import { describeDomain } from '../../definitions/parameterDomains.js';
-import { consequencesOf, describeProperty, mayBeNoise, type Property } from '../assumptions/assumptions.js';
-import { Domains, type QualifiedRecognition } from '../assumptions/domains.js';
-import { isCapability, partsOf, TESTED_LOSSES } from '../assumptions/implied.js';
-import { namedAssumption } from '../assumptions/namedAssumptions.js';
-import { withEngineTarget } from '../assumptions/oracleRoles.js';
-import { expectComponents } from '../assumptions/propertyLists.js';
-import type { Default } from '../fields/defaults.js';
+import { DefinitionError, type ErrorFacts } from '../../../common/errors.ts';
+import { GREEK } from '../../../common/greek.ts';
+import { problemScope } from '../../../language/check/prelude.ts';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { HORIZON, oracleIndices, POINT, sampledComponent } from '../../../language/ir/build.ts';
+import type { Recognition } from '../../../language/ir/statement.ts';
+import { allNodes, type Node } from '../../../language/syntax/ast.ts';
+import { COMMANDS } from '../../../language/syntax/commands.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { adding, fail, spanText } from '../../../language/syntax/source.ts';
+import { describeDomain } from '../../definitions/parameterDomains.ts';
+import { consequencesOf, describeProperty, mayBeNoise, type Property } from '../assumptions/assumptions.ts';
+import { Domains, type QualifiedRecognition } from '../assumptions/domains.ts';
+import { isCapability, partsOf, TESTED_LOSSES } from '../assumptions/implied.ts';
+import { namedAssumption } from '../assumptions/namedAssumptions.ts';
+import { withEngineTarget } from '../assumptions/oracleRoles.ts';
+import { expectComponents } from '../assumptions/propertyLists.ts';
+import type { Default } from '../fields/defaults.ts';
 import type {
   AssumptionText,
   CompleteSpec,
@@ -50,23 +50,23 @@ import type {
   ParsedClaim,
   Rules,
   TheoremSpec,
-} from '../fields/theoremSpec.js';
-import { baseOf } from '../formulas/distinctSymbols.js';
-import { headOf, linksOf, sidesOf } from '../formulas/relations.js';
-import { excerpt, printed, symbolsIn } from '../formulas/scalars.js';
-import { expectInitialNumbers } from '../methodLines/initialParameters.js';
-import { stepSizesOf } from '../methodLines/stepSizes.js';
-import { parseDefinitions, parseTrees } from '../methodLines/trees.js';
-import { methodWith, type SortedTheorem, sortHypotheses } from '../sorting/sort.js';
-import type { FieldName } from '../subjects/subject.js';
-import { namedSystemOf, withSystemLines } from '../system/namedSystem.js';
-import { sortSystem } from '../system/sort.js';
-import { systemFeatureOf } from '../system/text.js';
-import { expectNoAmbiguity } from './ambiguities.js';
-import { expectNormsOfShape } from './matrixNorms.js';
-import { hasMeaning, isDefined, openParameters } from './openSymbols.js';
-import { relationsOf, sortWithSuppliedSymbols } from './suppliedSymbols.js';
-import { expectOneMeaning, unusedSymbols } from './uniqueMeaning.js';
+} from '../fields/theoremSpec.ts';
+import { baseOf } from '../formulas/distinctSymbols.ts';
+import { headOf, linksOf, sidesOf } from '../formulas/relations.ts';
+import { excerpt, printed, symbolsIn } from '../formulas/scalars.ts';
+import { expectInitialNumbers } from '../methodLines/initialParameters.ts';
+import { stepSizesOf } from '../methodLines/stepSizes.ts';
+import { parseDefinitions, parseTrees } from '../methodLines/trees.ts';
+import { methodWith, type SortedTheorem, sortHypotheses } from '../sorting/sort.ts';
+import type { FieldName } from '../subjects/subject.ts';
+import { namedSystemOf, withSystemLines } from '../system/namedSystem.ts';
+import { sortSystem } from '../system/sort.ts';
+import { systemFeatureOf } from '../system/text.ts';
+import { expectNoAmbiguity } from './ambiguities.ts';
+import { expectNormsOfShape } from './matrixNorms.ts';
+import { hasMeaning, isDefined, openParameters } from './openSymbols.ts';
+import { relationsOf, sortWithSuppliedSymbols } from './suppliedSymbols.ts';
+import { expectOneMeaning, unusedSymbols } from './uniqueMeaning.ts';
 
 /** `ask` fits its formulas for step sizes up to 1/L. */
 const LONGEST_ASKED_STEP = 1;
@@ -312,11 +312,11 @@ function declareOpenParameters(sorted: SortedTheorem, steps: ReadonlyMap<string,
 
 /** Some parameters of a named method have neither a range nor a value. */
 export class MissingParametersError extends DefinitionError {
-  constructor(
-    readonly names: readonly string[],
-    facts: ErrorFacts,
-  ) {
+  readonly names: readonly string[];
+
+  constructor(names: readonly string[], facts: ErrorFacts) {
     super(facts);
+    this.names = names;
   }
 }
 

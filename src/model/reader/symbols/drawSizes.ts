@@ -6,12 +6,12 @@
  *     u ~ uniform;  x+ = x + u            all coordinates would get the same noise
  */
 
-import type { Expr, UpdateRule } from '../../../language/ir/nodes.js';
-import { allStatements, isApply, isScalar } from '../../../language/ir/traverse.js';
-import { fail, replacing, spanText } from '../../../language/syntax/source.js';
-import { partsOf } from '../assumptions/implied.js';
-import { headOf } from '../formulas/relations.js';
-import type { WrittenText } from './uniqueMeaning.js';
+import type { Expr, UpdateRule } from '../../../language/ir/nodes.ts';
+import { allStatements, isApply, isScalar } from '../../../language/ir/traverse.ts';
+import { fail, replacing, spanText } from '../../../language/syntax/source.ts';
+import { partsOf } from '../assumptions/implied.ts';
+import { headOf } from '../formulas/relations.ts';
+import type { WrittenText } from './uniqueMeaning.ts';
 
 /** @throws {@link FormulaError} at the first such draw, with both explicit forms. */
 export function expectSizesOfDraws(rule: UpdateRule, { statements, method }: WrittenText): void {

@@ -1,13 +1,13 @@
 /** Refuses assumptions whose norms do not fit the shape of the points. */
 
-import { DECLARE_SHAPE } from '../../../language/check/operators.js';
-import { isStoredNorm } from '../../../language/check/storedMatrices.js';
-import { contains } from '../../../language/ir/traverse.js';
-import { fail, type Span, wholeSpan } from '../../../language/syntax/source.js';
-import { conditionAssumption, isCondition, requirement } from '../../problems/assumption.js';
-import type { Shape } from '../../problems/oracles/matrixShapes.js';
-import type { Property } from '../assumptions/assumptions.js';
-import type { SortedTheorem } from '../sorting/sort.js';
+import { DECLARE_SHAPE } from '../../../language/check/operators.ts';
+import { isStoredNorm } from '../../../language/check/storedMatrices.ts';
+import { contains } from '../../../language/ir/traverse.ts';
+import { fail, type Span, wholeSpan } from '../../../language/syntax/source.ts';
+import { conditionAssumption, isCondition, requirement } from '../../problems/assumption.ts';
+import type { Shape } from '../../problems/oracles/matrixShapes.ts';
+import type { Property } from '../assumptions/assumptions.ts';
+import type { SortedTheorem } from '../sorting/sort.ts';
 
 /** These assumptions leave the norm to the problem, whereas a theorem about matrices names each of its norms. */
 const OF_ANY_NORM = ['norm-smooth', 'curvature', 'dual-ratio'];

@@ -1,23 +1,23 @@
 /** Finds the symbols that a theorem uses and does not define. */
 
-import { problemScope } from '../../../language/check/prelude.js';
-import { splitIndexSuffix } from '../../../language/check/references.js';
-import { POINT } from '../../../language/ir/build.js';
-import type { UpdateRule } from '../../../language/ir/nodes.js';
-import { inexactGradientOf } from '../../../language/ir/rewrites.js';
-import { isReserved } from '../../../language/ir/symbols.js';
-import { allNodes, type Node } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import type { ConfiguredMethod } from '../../definitions/method.js';
-import { partsOf } from '../assumptions/implied.js';
-import { canonicalName } from '../fields/declarations.js';
-import { headOf, sidesOf } from '../formulas/relations.js';
-import { symbolsIn } from '../formulas/scalars.js';
-import { stepSizesOf } from '../methodLines/stepSizes.js';
-import { constantsOf } from '../sorting/parse.js';
-import type { SortedTheorem } from '../sorting/sort.js';
-import { RATE } from '../subjects/asymptotics.js';
-import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.js';
+import { problemScope } from '../../../language/check/prelude.ts';
+import { splitIndexSuffix } from '../../../language/check/references.ts';
+import { POINT } from '../../../language/ir/build.ts';
+import type { UpdateRule } from '../../../language/ir/nodes.ts';
+import { inexactGradientOf } from '../../../language/ir/rewrites.ts';
+import { isReserved } from '../../../language/ir/symbols.ts';
+import { allNodes, type Node } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import type { ConfiguredMethod } from '../../definitions/method.ts';
+import { partsOf } from '../assumptions/implied.ts';
+import { canonicalName } from '../fields/declarations.ts';
+import { headOf, sidesOf } from '../formulas/relations.ts';
+import { symbolsIn } from '../formulas/scalars.ts';
+import { stepSizesOf } from '../methodLines/stepSizes.ts';
+import { constantsOf } from '../sorting/parse.ts';
+import type { SortedTheorem } from '../sorting/sort.ts';
+import { RATE } from '../subjects/asymptotics.ts';
+import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.ts';
 
 export interface UndefinedSymbols {
   readonly symbols: readonly string[];

@@ -7,23 +7,23 @@
  *     x_{k+1} = x_k - eta*∇f(x_{k-d})              refused: d is used as a count, and may be a delay
  */
 
-import { ownValue } from '../../../common/records.js';
-import { counterRange } from '../../../language/check/start.js';
-import { nodesOfStatement, operandNodes, scriptsOf, targetNodes } from '../../../language/check/targets.js';
-import { standardSymbol } from '../../../language/ir/symbolTable.js';
-import { isQuery } from '../../../language/ir/traverse.js';
-import type { Node, StatementNode } from '../../../language/syntax/ast.js';
-import { allNodes, bareName, childNodes, isCondition } from '../../../language/syntax/ast.js';
-import { adding, fail } from '../../../language/syntax/source.js';
-import { partsOf } from '../assumptions/implied.js';
-import { nodesIn } from '../formulas/nodes.js';
-import { headOf, isPointMembership, type Relation, sidesOf } from '../formulas/relations.js';
-import { symbolsIn } from '../formulas/scalars.js';
-import { averagesIn } from '../methodLines/averages.js';
-import type { SortedTheorem } from '../sorting/sort.js';
-import { subjectsOf } from '../system/indices.js';
-import { isDefined } from './openSymbols.js';
-import { symbolsBehind, type WrittenText, writtenText } from './uniqueMeaning.js';
+import { ownValue } from '../../../common/records.ts';
+import { counterRange } from '../../../language/check/start.ts';
+import { nodesOfStatement, operandNodes, scriptsOf, targetNodes } from '../../../language/check/targets.ts';
+import { standardSymbol } from '../../../language/ir/symbolTable.ts';
+import { isQuery } from '../../../language/ir/traverse.ts';
+import type { Node, StatementNode } from '../../../language/syntax/ast.ts';
+import { allNodes, bareName, childNodes, isCondition } from '../../../language/syntax/ast.ts';
+import { adding, fail } from '../../../language/syntax/source.ts';
+import { partsOf } from '../assumptions/implied.ts';
+import { nodesIn } from '../formulas/nodes.ts';
+import { headOf, isPointMembership, type Relation, sidesOf } from '../formulas/relations.ts';
+import { symbolsIn } from '../formulas/scalars.ts';
+import { averagesIn } from '../methodLines/averages.ts';
+import type { SortedTheorem } from '../sorting/sort.ts';
+import { subjectsOf } from '../system/indices.ts';
+import { isDefined } from './openSymbols.ts';
+import { symbolsBehind, type WrittenText, writtenText } from './uniqueMeaning.ts';
 
 const findName = (name: string, formulas: readonly Node[]): Node | undefined =>
   formulas.flatMap((formula) => allNodes(formula)).find((node) => bareName(node) === name);

@@ -1,19 +1,19 @@
 /** Gives L, mu, G and beta their usual meaning in a theorem that is given on a command line or in a form. */
 
-import { splitIndexSuffix } from '../../../language/check/references.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isApply, isScalar, references } from '../../../language/ir/traverse.js';
-import { bareName } from '../../../language/syntax/ast.js';
-import { requirement } from '../../problems/assumption.js';
-import { partsOf } from '../assumptions/implied.js';
-import type { Default } from '../fields/defaults.js';
-import type { AssumptionText, Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { type SortedTheorem, sortHypotheses } from '../sorting/sort.js';
-import { subjectsOf } from '../system/indices.js';
-import { namedSystemOf } from '../system/namedSystem.js';
-import { systemFeatureOf } from '../system/text.js';
-import { isDefined, undefinedSymbols } from './openSymbols.js';
-import { abbreviates, limitedSymbols, relationsOf, withListedRelations } from './suppliedSymbols.js';
+import { splitIndexSuffix } from '../../../language/check/references.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isApply, isScalar, references } from '../../../language/ir/traverse.ts';
+import { bareName } from '../../../language/syntax/ast.ts';
+import { requirement } from '../../problems/assumption.ts';
+import { partsOf } from '../assumptions/implied.ts';
+import type { Default } from '../fields/defaults.ts';
+import type { AssumptionText, Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { type SortedTheorem, sortHypotheses } from '../sorting/sort.ts';
+import { subjectsOf } from '../system/indices.ts';
+import { namedSystemOf } from '../system/namedSystem.ts';
+import { systemFeatureOf } from '../system/text.ts';
+import { isDefined, undefinedSymbols } from './openSymbols.ts';
+import { abbreviates, limitedSymbols, relationsOf, withListedRelations } from './suppliedSymbols.ts';
 
 /** The assumptions that the standard constants belong to. */
 const CONSTANTS: Readonly<Record<string, string>> = { L: 'smooth(L)', mu: 'strongly-convex(mu)', G: 'lipschitz(G)' };

@@ -17,27 +17,27 @@
  * whose relations declare a supplied symbol is sorted a second time, with that symbol as known.
  */
 
-import { splitIndexSuffix } from '../../../language/check/references.js';
-import { COUNT, DIMENSION, sampledComponent } from '../../../language/ir/build.js';
-import { constantValue } from '../../../language/ir/intervals.js';
-import { isReserved } from '../../../language/ir/symbols.js';
-import { standardSymbol } from '../../../language/ir/symbolTable.js';
-import { allNodes, bareName, childNodes, type Node } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { fail } from '../../../language/syntax/source.js';
-import type { ConfiguredMethod } from '../../definitions/method.js';
-import { consequencesOf } from '../assumptions/assumptions.js';
-import { partsOf, trainingKindsIn } from '../assumptions/implied.js';
-import type { Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { headOf, type Relation, sidesOf } from '../formulas/relations.js';
-import { checkNumbers, printed, symbolOf, symbolsIn } from '../formulas/scalars.js';
-import { constantsOf, type ParsedTheorem } from '../sorting/parse.js';
-import type { SortedTheorem } from '../sorting/sort.js';
-import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.js';
-import { isOfNetwork } from '../system/needsSystem.js';
-import { whereRelations } from '../system/text.js';
-import { inexactConstants, isDefined } from './openSymbols.js';
-import { expectNoOwnParameter } from './ownParameters.js';
+import { splitIndexSuffix } from '../../../language/check/references.ts';
+import { COUNT, DIMENSION, sampledComponent } from '../../../language/ir/build.ts';
+import { constantValue } from '../../../language/ir/intervals.ts';
+import { isReserved } from '../../../language/ir/symbols.ts';
+import { standardSymbol } from '../../../language/ir/symbolTable.ts';
+import { allNodes, bareName, childNodes, type Node } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import type { ConfiguredMethod } from '../../definitions/method.ts';
+import { consequencesOf } from '../assumptions/assumptions.ts';
+import { partsOf, trainingKindsIn } from '../assumptions/implied.ts';
+import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { headOf, type Relation, sidesOf } from '../formulas/relations.ts';
+import { checkNumbers, printed, symbolOf, symbolsIn } from '../formulas/scalars.ts';
+import { constantsOf, type ParsedTheorem } from '../sorting/parse.ts';
+import type { SortedTheorem } from '../sorting/sort.ts';
+import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.ts';
+import { isOfNetwork } from '../system/needsSystem.ts';
+import { whereRelations } from '../system/text.ts';
+import { inexactConstants, isDefined } from './openSymbols.ts';
+import { expectNoOwnParameter } from './ownParameters.ts';
 
 /**
  * @param sort - Sorts a theorem, given the symbols that its relations must not declare.

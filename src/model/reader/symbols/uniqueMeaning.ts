@@ -12,28 +12,28 @@
  * `eta_k <= eta`. A second symbol with any other letter of the theorem must at least be used.
  */
 
-import type { Suggestion } from '../../../common/edits.js';
-import { proximalFactors, withRegularizer } from '../../../language/check/calls.js';
-import { rejectSuperscript } from '../../../language/check/products.js';
-import { labelledName, spellings, splitIndexSuffix } from '../../../language/check/references.js';
-import { flattened, nodesOfStatement, operandNodes, targetNodes } from '../../../language/check/targets.js';
-import { isQuery } from '../../../language/ir/traverse.js';
-import { allNodes, bareName, type NameNode, type Node, nameNode } from '../../../language/syntax/ast.js';
-import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
-import { adding, fail, replacing, spanText } from '../../../language/syntax/source.js';
-import { parseStatements } from '../../../language/syntax/statements.js';
-import type { ConfiguredMethod } from '../../definitions/method.js';
-import { partsOf } from '../assumptions/implied.js';
-import { baseOf } from '../formulas/distinctSymbols.js';
-import { namesIn, nodesIn } from '../formulas/nodes.js';
-import type { Relation } from '../formulas/relations.js';
-import { headOf, isEquation, sidesOf } from '../formulas/relations.js';
-import { symbolOf, symbolsIn } from '../formulas/scalars.js';
-import { claimNodes, formulaSources, sourcesOf } from '../methodLines/trees.js';
-import { constantsOf } from '../sorting/parse.js';
-import type { SortedTheorem } from '../sorting/sort.js';
-import { subjectsOf } from '../system/indices.js';
-import { whereRelations } from '../system/text.js';
+import type { Suggestion } from '../../../common/edits.ts';
+import { proximalFactors, withRegularizer } from '../../../language/check/calls.ts';
+import { rejectSuperscript } from '../../../language/check/products.ts';
+import { labelledName, spellings, splitIndexSuffix } from '../../../language/check/references.ts';
+import { flattened, nodesOfStatement, operandNodes, targetNodes } from '../../../language/check/targets.ts';
+import { isQuery } from '../../../language/ir/traverse.ts';
+import { allNodes, bareName, type NameNode, type Node, nameNode } from '../../../language/syntax/ast.ts';
+import { parseClaim, parseExpression } from '../../../language/syntax/parser.ts';
+import { adding, fail, replacing, spanText } from '../../../language/syntax/source.ts';
+import { parseStatements } from '../../../language/syntax/statements.ts';
+import type { ConfiguredMethod } from '../../definitions/method.ts';
+import { partsOf } from '../assumptions/implied.ts';
+import { baseOf } from '../formulas/distinctSymbols.ts';
+import { namesIn, nodesIn } from '../formulas/nodes.ts';
+import type { Relation } from '../formulas/relations.ts';
+import { headOf, isEquation, sidesOf } from '../formulas/relations.ts';
+import { symbolOf, symbolsIn } from '../formulas/scalars.ts';
+import { claimNodes, formulaSources, sourcesOf } from '../methodLines/trees.ts';
+import { constantsOf } from '../sorting/parse.ts';
+import type { SortedTheorem } from '../sorting/sort.ts';
+import { subjectsOf } from '../system/indices.ts';
+import { whereRelations } from '../system/text.ts';
 
 export type WrittenText = ReturnType<typeof writtenText>;
 

@@ -3,8 +3,8 @@
  * all of them.
  */
 
-import { GRADIENT_NAMES } from '../../../language/check/samples.js';
-import { offsetOf } from '../../../language/check/targets.js';
+import { GRADIENT_NAMES } from '../../../language/check/samples.ts';
+import { offsetOf } from '../../../language/check/targets.ts';
 import {
   bareName,
   childNodes,
@@ -14,17 +14,17 @@ import {
   type Node,
   nameNode,
   structureOf,
-} from '../../../language/syntax/ast.js';
-import { isFreeIn } from '../../../language/syntax/extent.js';
-import { adding, fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.js';
-import { FEASIBLE_SETS } from '../assumptions/qualifiers.js';
-import { callNode, indexNode, namesIn } from '../formulas/nodes.js';
-import { comparison, headOf, NUMBER_SETS, numeral, sidesOf } from '../formulas/relations.js';
-import { isInReals } from '../methodLines/initialParameters.js';
-import { DIMENSION_NAME } from './check.js';
-import { subjectsOf } from './indices.js';
-import type { Loop } from './ranges.js';
-import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
+} from '../../../language/syntax/ast.ts';
+import { isFreeIn } from '../../../language/syntax/extent.ts';
+import { adding, fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.ts';
+import { FEASIBLE_SETS } from '../assumptions/qualifiers.ts';
+import { callNode, indexNode, namesIn } from '../formulas/nodes.ts';
+import { comparison, headOf, NUMBER_SETS, numeral, sidesOf } from '../formulas/relations.ts';
+import { isInReals } from '../methodLines/initialParameters.ts';
+import { DIMENSION_NAME } from './check.ts';
+import { subjectsOf } from './indices.ts';
+import type { Loop } from './ranges.ts';
+import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.ts';
 
 /** A family, or one of its members, with the relations that limit it. */
 export interface Arbitrary {

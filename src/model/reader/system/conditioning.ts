@@ -4,11 +4,11 @@
  * j.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { FILTRATIONS } from '../../../language/check/claim.js';
-import { SAMPLE_ORACLE } from '../../../language/check/samples.js';
-import { offsetOf } from '../../../language/check/targets.js';
-import { distributionNamed, signatureOf } from '../../../language/ir/distributions.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { FILTRATIONS } from '../../../language/check/claim.ts';
+import { SAMPLE_ORACLE } from '../../../language/check/samples.ts';
+import { offsetOf } from '../../../language/check/targets.ts';
+import { distributionNamed, signatureOf } from '../../../language/ir/distributions.ts';
 import {
   allNodes,
   bareName,
@@ -17,14 +17,14 @@ import {
   type Node,
   type NodeOf,
   structureOf,
-} from '../../../language/syntax/ast.js';
-import { fail, replacing, spanText } from '../../../language/syntax/source.js';
-import { indexNode, mapChildren, namesIn, nodesIn, steppedSymbols } from '../formulas/nodes.js';
-import { sidesOf } from '../formulas/relations.js';
-import { claimNodes } from '../methodLines/trees.js';
-import { RANDOM_ORACLES } from './samples.js';
-import { neededBy, sequencesOf } from './starts.js';
-import { fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
+} from '../../../language/syntax/ast.ts';
+import { fail, replacing, spanText } from '../../../language/syntax/source.ts';
+import { indexNode, mapChildren, namesIn, nodesIn, steppedSymbols } from '../formulas/nodes.ts';
+import { sidesOf } from '../formulas/relations.ts';
+import { claimNodes } from '../methodLines/trees.ts';
+import { RANDOM_ORACLES } from './samples.ts';
+import { neededBy, sequencesOf } from './starts.ts';
+import { fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.ts';
 
 type Mean = NodeOf<'conditionalMean'>;
 
@@ -59,11 +59,12 @@ class Conditions {
   private readonly inner: readonly string[];
   /** 1 if F_k includes the sample of step k, and otherwise 0. */
   private readonly filtrationOffset: number;
+  private readonly text: SystemText;
+  private readonly counter: string;
 
-  constructor(
-    private readonly text: SystemText,
-    private readonly counter: string,
-  ) {
+  constructor(text: SystemText, counter: string) {
+    this.text = text;
+    this.counter = counter;
     this.inner = steppedSymbols(this.methodLines).filter((symbol) => symbol !== counter);
     const ofLines = text.lines.flatMap(sidesOf);
     // Each claim is read as it would be without the others.

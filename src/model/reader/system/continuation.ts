@@ -2,9 +2,9 @@
  * Selects the runs in which a recursive inequality has a solution. Next to `a_k >= 0`, its upper limit may be negative.
  */
 
-import { apply, HORIZON, literal, NOWHERE, reference, SCALAR } from '../../../language/ir/build.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { plus } from '../../../language/ir/traverse.js';
+import { apply, HORIZON, literal, NOWHERE, reference, SCALAR } from '../../../language/ir/build.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { plus } from '../../../language/ir/traverse.ts';
 
 /** A hypothesis for all k also restricts the terms of a run through the later ones, so these must exist too. */
 const ITERATIONS_AFTER_HORIZON = 50;

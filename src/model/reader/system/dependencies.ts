@@ -1,10 +1,10 @@
 /** Finds what an expression of a system depends on, and from which iteration on it has a value. */
 
-import { maxOf } from '../../../common/arrays.js';
-import { COUNTER } from '../../../language/ir/build.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { type Visited, valuesFor } from '../../../language/ir/randomness.js';
-import { constantIndex, isApply, offsetFrom, subexpressions } from '../../../language/ir/traverse.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { COUNTER } from '../../../language/ir/build.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { type Visited, valuesFor } from '../../../language/ir/randomness.ts';
+import { constantIndex, isApply, offsetFrom, subexpressions } from '../../../language/ir/traverse.ts';
 
 /** The range of an index is checked whenever a member is computed. */
 const declaredSizes = ({ axes, equations }: Variable): Expr[] =>

@@ -1,6 +1,6 @@
 /** Rewrites coin flips, batches and permutations in a system of equations in terms of explicit draws. */
 
-import { distributionNamed, signatureOf } from '../../../language/ir/distributions.js';
+import { distributionNamed, signatureOf } from '../../../language/ir/distributions.ts';
 import {
   COIN,
   inclusiveLimit,
@@ -10,13 +10,13 @@ import {
   nameNode,
   type SetNode,
   ungrouped,
-} from '../../../language/syntax/ast.js';
-import { fail } from '../../../language/syntax/source.js';
-import { mapChildren, nodesIn, substituteName, unusedName } from '../formulas/nodes.js';
-import { comparison, headOf, numeral, parseRelations } from '../formulas/relations.js';
-import { componentIndices } from '../methodLines/componentCount.js';
-import { subjectsOf } from './indices.js';
-import { type Entry, indexSymbol, type SystemText, sourceOf, targetOf } from './text.js';
+} from '../../../language/syntax/ast.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { mapChildren, nodesIn, substituteName, unusedName } from '../formulas/nodes.ts';
+import { comparison, headOf, numeral, parseRelations } from '../formulas/relations.ts';
+import { componentIndices } from '../methodLines/componentCount.ts';
+import { subjectsOf } from './indices.ts';
+import { type Entry, indexSymbol, type SystemText, sourceOf, targetOf } from './text.ts';
 
 const coinOf = (node: Node): Node | undefined =>
   node.kind === 'if' && node.test.kind === 'call' && node.test.callee.name === COIN ? node.test.args[0] : undefined;

@@ -3,14 +3,14 @@
  * parameter, whose hypothesis is its range.
  */
 
-import { SAMPLE_ORACLE } from '../../../language/check/samples.js';
-import { allNodes, bareName, childNodes, type Node, nameNode, structureOf } from '../../../language/syntax/ast.js';
-import { fail } from '../../../language/syntax/source.js';
-import { nodesIn } from '../formulas/nodes.js';
-import { isExpectation, numeral, sidesOf } from '../formulas/relations.js';
-import { claimNodes } from '../methodLines/trees.js';
-import { subjectsOf } from './indices.js';
-import { type Entry, indexSymbol, type SystemText, targetOf } from './text.js';
+import { SAMPLE_ORACLE } from '../../../language/check/samples.ts';
+import { allNodes, bareName, childNodes, type Node, nameNode, structureOf } from '../../../language/syntax/ast.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { nodesIn } from '../formulas/nodes.ts';
+import { isExpectation, numeral, sidesOf } from '../formulas/relations.ts';
+import { claimNodes } from '../methodLines/trees.ts';
+import { subjectsOf } from './indices.ts';
+import { type Entry, indexSymbol, type SystemText, targetOf } from './text.ts';
 
 export interface FreeIndexSetting {
   readonly counter: string;

@@ -3,15 +3,15 @@
  * component.
  */
 
-import { proximalFactors } from '../../../language/check/calls.js';
-import { isOptimalValue } from '../../../language/check/references.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { distributionNamed } from '../../../language/ir/distributions.js';
-import { bareName, inclusiveLimit, type Node, nameNode, ungrouped } from '../../../language/syntax/ast.js';
-import { fail } from '../../../language/syntax/source.js';
-import { mapChildren, nodesIn, rewriteNodes } from '../formulas/nodes.js';
-import { headOf, NUMBER_SETS, numeral, type Relation } from '../formulas/relations.js';
-import { type Entry, indexSymbol, type SystemText, sourceOf, targetOf } from './text.js';
+import { proximalFactors } from '../../../language/check/calls.ts';
+import { isOptimalValue } from '../../../language/check/references.ts';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { distributionNamed } from '../../../language/ir/distributions.ts';
+import { bareName, inclusiveLimit, type Node, nameNode, ungrouped } from '../../../language/syntax/ast.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { mapChildren, nodesIn, rewriteNodes } from '../formulas/nodes.ts';
+import { headOf, NUMBER_SETS, numeral, type Relation } from '../formulas/relations.ts';
+import { type Entry, indexSymbol, type SystemText, sourceOf, targetOf } from './text.ts';
 
 /** Tests whether a relation takes its value from a distribution or a set that only has a name, as `z ~ D` does. */
 function hasUnknownSource(entry: Entry, text: SystemText): boolean {

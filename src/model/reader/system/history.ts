@@ -1,6 +1,6 @@
 /** Lists the states of a system on which its conditional expectations are conditional. */
 
-import { maxOf } from '../../../common/arrays.js';
+import { maxOf } from '../../../common/arrays.ts';
 import {
   COUNT,
   literal,
@@ -10,15 +10,15 @@ import {
   reference,
   sampledComponent,
   variable,
-} from '../../../language/ir/build.js';
-import type { Expr, Reference, Variable } from '../../../language/ir/nodes.js';
-import { isRandom } from '../../../language/ir/randomness.js';
-import { isVariable, plus, subexpressions } from '../../../language/ir/traverse.js';
-import { fail } from '../../../language/syntax/source.js';
-import { type History, INNER_STEP } from '../../simulation/dense/stepper.js';
-import type { SystemSpec } from './check.js';
-import { firstIterationOf, reachedBy } from './dependencies.js';
-import { countCopies } from './iterate.js';
+} from '../../../language/ir/build.ts';
+import type { Expr, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { isRandom } from '../../../language/ir/randomness.ts';
+import { isVariable, plus, subexpressions } from '../../../language/ir/traverse.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import { type History, INNER_STEP } from '../../simulation/dense/stepper.ts';
+import type { SystemSpec } from './check.ts';
+import { firstIterationOf, reachedBy } from './dependencies.ts';
+import { countCopies } from './iterate.ts';
 
 export interface SystemHistory extends History {
   /** The random states that E_k is conditional on, and those that E_{k,j} adds. They are printed in "Read as". */

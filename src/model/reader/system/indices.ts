@@ -3,13 +3,13 @@
  * indices in every use, and each name has one meaning.
  */
 
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import { labelledName, splitIndexSuffix } from '../../../language/check/references.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { allNodes, bareName, type NameNode, type Node, structureOf, ungrouped } from '../../../language/syntax/ast.js';
-import { isFreeIn } from '../../../language/syntax/extent.js';
-import { fail, replacing, spanText } from '../../../language/syntax/source.js';
-import { baseOf, localOf } from '../formulas/distinctSymbols.js';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import { labelledName, splitIndexSuffix } from '../../../language/check/references.ts';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { allNodes, bareName, type NameNode, type Node, structureOf, ungrouped } from '../../../language/syntax/ast.ts';
+import { isFreeIn } from '../../../language/syntax/extent.ts';
+import { fail, replacing, spanText } from '../../../language/syntax/source.ts';
+import { baseOf, localOf } from '../formulas/distinctSymbols.ts';
 import {
   callNode,
   indexNode,
@@ -18,9 +18,9 @@ import {
   namesIn,
   nodesIn,
   steppedSymbols,
-} from '../formulas/nodes.js';
-import { isEquation, type Relation, sidesOf } from '../formulas/relations.js';
-import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.js';
+} from '../formulas/nodes.ts';
+import { isEquation, type Relation, sidesOf } from '../formulas/relations.ts';
+import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.ts';
 
 /** Returns the left side of a relation, and the right side of an inequality. A symbol there is declared by it. */
 export const subjectsOf = (relation: Relation): Node[] =>

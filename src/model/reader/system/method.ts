@@ -1,19 +1,19 @@
 /** Makes a method from the equations of a system, and measures from the quantities of its claims. */
 
-import { COUNTER, HORIZON, literal, magnitude, NOW, reference } from '../../../language/ir/build.js';
-import type { Expr, Notation } from '../../../language/ir/nodes.js';
-import { mentions, offsetFrom, subexpressions, substitute } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { latexOf } from '../../../language/print/latex.js';
-import type { Measure } from '../../definitions/measure.js';
-import type { Method } from '../../definitions/method.js';
-import type { Observer, RunView } from '../../definitions/methodContext.js';
-import type { DefiningLine } from '../../definitions/theorem.js';
-import { roundingErrorFrom } from '../../simulation/compile/rounding.js';
-import { hasValue, type Quantity, type SystemProgram, systemRun } from '../../simulation/dense/stepper.js';
-import type { SystemSpec } from './check.js';
-import { firstIterationOf, reachedBy } from './dependencies.js';
-import { libraryMeasureOf } from './iterate.js';
+import { COUNTER, HORIZON, literal, magnitude, NOW, reference } from '../../../language/ir/build.ts';
+import type { Expr, Notation } from '../../../language/ir/nodes.ts';
+import { mentions, offsetFrom, subexpressions, substitute } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { latexOf } from '../../../language/print/latex.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import type { Method } from '../../definitions/method.ts';
+import type { Observer, RunView } from '../../definitions/methodContext.ts';
+import type { DefiningLine } from '../../definitions/theorem.ts';
+import { roundingErrorFrom } from '../../simulation/compile/rounding.ts';
+import { hasValue, type Quantity, type SystemProgram, systemRun } from '../../simulation/dense/stepper.ts';
+import type { SystemSpec } from './check.ts';
+import { firstIterationOf, reachedBy } from './dependencies.ts';
+import { libraryMeasureOf } from './iterate.ts';
 
 /** The method has no parameters of its own, because the equations read those of the theorem. */
 export function systemMethod(

@@ -4,17 +4,17 @@
  * of their parameters join its definitions, `spec.where`. Any other `where` is a location for error messages.
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { didYouMean } from '../../../common/suggestions.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import { parseQuantified } from '../../../language/syntax/statements.js';
-import type { ConfiguredMethod, Method, MethodText } from '../../definitions/method.js';
-import type { Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { namesIn, nodesIn } from '../formulas/nodes.js';
-import { headOf, isEquation, relationsIn } from '../formulas/relations.js';
-import { symbolsIn } from '../formulas/scalars.js';
-import type { FieldName } from '../subjects/subject.js';
-import { systemFeatureOf } from './text.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { didYouMean } from '../../../common/suggestions.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import { parseQuantified } from '../../../language/syntax/statements.ts';
+import type { ConfiguredMethod, Method, MethodText } from '../../definitions/method.ts';
+import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { namesIn, nodesIn } from '../formulas/nodes.ts';
+import { headOf, isEquation, relationsIn } from '../formulas/relations.ts';
+import { symbolsIn } from '../formulas/scalars.ts';
+import type { FieldName } from '../subjects/subject.ts';
+import { systemFeatureOf } from './text.ts';
 
 export interface NamedSystem {
   readonly title: string;

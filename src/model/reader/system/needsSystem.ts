@@ -3,25 +3,25 @@
  * rule, which has one counter, at most one further index, and only numbers and vectors as values.
  */
 
-import { ownValue } from '../../../common/records.js';
-import { INVERSE, isMatrixFunctionName } from '../../../language/check/calls.js';
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import { GRADIENT_NAMES } from '../../../language/check/samples.js';
-import { Start } from '../../../language/check/start.js';
-import { nodesOfStatement, offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { allNodes, bareName, COIN, childNodes, type Node, ungrouped } from '../../../language/syntax/ast.js';
-import { parseClaim, parseExpression } from '../../../language/syntax/parser.js';
-import { type Span, spanText } from '../../../language/syntax/source.js';
-import { parseStatements } from '../../../language/syntax/statements.js';
-import { assumptions as library } from '../../library/assumptions.js';
-import type { Property } from '../assumptions/assumptions.js';
-import { formulasAmong, splitAssumptions } from '../assumptions/splitAssumptions.js';
-import type { Rules, TheoremSpec } from '../fields/theoremSpec.js';
-import { isListedFamily, nodesIn, steppedSymbols } from '../formulas/nodes.js';
-import { headOf, isEquation, parseRelations, type Relation, sidesOf, statementOf } from '../formulas/relations.js';
-import { isMatrixDeclaration, mayDeclareMatrix } from '../methodLines/matrixShape.js';
-import { claimNodes, formulaSources, sourcesOf } from '../methodLines/trees.js';
-import type { FieldName } from '../subjects/subject.js';
+import { ownValue } from '../../../common/records.ts';
+import { INVERSE, isMatrixFunctionName } from '../../../language/check/calls.ts';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import { GRADIENT_NAMES } from '../../../language/check/samples.ts';
+import { Start } from '../../../language/check/start.ts';
+import { nodesOfStatement, offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { allNodes, bareName, COIN, childNodes, type Node, ungrouped } from '../../../language/syntax/ast.ts';
+import { parseClaim, parseExpression } from '../../../language/syntax/parser.ts';
+import { type Span, spanText } from '../../../language/syntax/source.ts';
+import { parseStatements } from '../../../language/syntax/statements.ts';
+import { assumptions as library } from '../../library/assumptions.ts';
+import type { Property } from '../assumptions/assumptions.ts';
+import { formulasAmong, splitAssumptions } from '../assumptions/splitAssumptions.ts';
+import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { isListedFamily, nodesIn, steppedSymbols } from '../formulas/nodes.ts';
+import { headOf, isEquation, parseRelations, type Relation, sidesOf, statementOf } from '../formulas/relations.ts';
+import { isMatrixDeclaration, mayDeclareMatrix } from '../methodLines/matrixShape.ts';
+import { claimNodes, formulaSources, sourcesOf } from '../methodLines/trees.ts';
+import type { FieldName } from '../subjects/subject.ts';
 
 /** The distributions of the vectors that an update rule can draw. */
 const VECTOR_DRAWS = ['normal', 'uniform', 'exponential', 'signs'];

@@ -3,15 +3,15 @@
  * `a_{k+1} <= (1 - c/k)*a_k + b/k^2`.
  */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { isOracleName } from '../../../language/check/calls.js';
-import { GRADIENT_NAMES } from '../../../language/check/samples.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
-import { isScalarFunction } from '../../../language/ir/functions.js';
-import { allNodes, bareName, childNodes, type NameNode, type Node } from '../../../language/syntax/ast.js';
-import { namesIn, nodesIn, steppedSymbols } from '../formulas/nodes.js';
-import { headOf, isEquation, isRandomQuantity, linksOf, type Relation, sidesOf } from '../formulas/relations.js';
-import { numberedTerm } from '../methodLines/initialParameters.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { isOracleName } from '../../../language/check/calls.ts';
+import { GRADIENT_NAMES } from '../../../language/check/samples.ts';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { isScalarFunction } from '../../../language/ir/functions.ts';
+import { allNodes, bareName, childNodes, type NameNode, type Node } from '../../../language/syntax/ast.ts';
+import { namesIn, nodesIn, steppedSymbols } from '../formulas/nodes.ts';
+import { headOf, isEquation, isRandomQuantity, linksOf, type Relation, sidesOf } from '../formulas/relations.ts';
+import { numberedTerm } from '../methodLines/initialParameters.ts';
 
 /** A term such as a_{k+1}. */
 export interface SequenceTerm {

@@ -1,7 +1,7 @@
 /** Attaches ranges such as `i = 1, ..., n` to the equations of a system. */
 
-import { rejectUncovered } from '../../../language/check/start.js';
-import { offsetOf } from '../../../language/check/targets.js';
+import { rejectUncovered } from '../../../language/check/start.ts';
+import { offsetOf } from '../../../language/check/targets.ts';
 import {
   allNodes,
   bareName,
@@ -13,13 +13,13 @@ import {
   type StatementNode,
   structureOf,
   ungrouped,
-} from '../../../language/syntax/ast.js';
-import { fail, isSameLine, spanText } from '../../../language/syntax/source.js';
-import { namesIn, pointsOfOracles } from '../formulas/nodes.js';
-import { comparison, numeral } from '../formulas/relations.js';
-import { DIMENSION_NAME } from './check.js';
-import { subjectsOf } from './indices.js';
-import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.js';
+} from '../../../language/syntax/ast.ts';
+import { fail, isSameLine, spanText } from '../../../language/syntax/source.ts';
+import { namesIn, pointsOfOracles } from '../formulas/nodes.ts';
+import { comparison, numeral } from '../formulas/relations.ts';
+import { DIMENSION_NAME } from './check.ts';
+import { subjectsOf } from './indices.ts';
+import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.ts';
 
 interface Range {
   readonly entry: Entry;

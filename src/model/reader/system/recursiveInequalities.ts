@@ -3,12 +3,12 @@
  * limits.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { bareName, type Node, nameNode } from '../../../language/syntax/ast.js';
-import { isFreeIn } from '../../../language/syntax/extent.js';
-import { fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.js';
-import { indexNode, mapRelation, namesIn, nodesIn, substituteName } from '../formulas/nodes.js';
-import { sidesOf } from '../formulas/relations.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { bareName, type Node, nameNode } from '../../../language/syntax/ast.ts';
+import { isFreeIn } from '../../../language/syntax/extent.ts';
+import { fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.ts';
+import { indexNode, mapRelation, namesIn, nodesIn, substituteName } from '../formulas/nodes.ts';
+import { sidesOf } from '../formulas/relations.ts';
 import {
   expectNoLimitedTerm,
   type InitialParameter,
@@ -17,11 +17,11 @@ import {
   limitsTerm,
   numberedTerm,
   withInitialParameters,
-} from '../methodLines/initialParameters.js';
-import { numbersWithin, type SidedLimit } from './arbitrary.js';
-import { isRecursiveInequality, latestTerms, type SequenceTerm, sequenceTerm } from './numberSequences.js';
-import { missingTerms, positionsOf, type Sequence, sequencesOf } from './starts.js';
-import { type Entry, fixedIndex, type Line, type SystemText, targetOf } from './text.js';
+} from '../methodLines/initialParameters.ts';
+import { numbersWithin, type SidedLimit } from './arbitrary.ts';
+import { isRecursiveInequality, latestTerms, type SequenceTerm, sequenceTerm } from './numberSequences.ts';
+import { missingTerms, positionsOf, type Sequence, sequencesOf } from './starts.ts';
+import { type Entry, fixedIndex, type Line, type SystemText, targetOf } from './text.ts';
 
 /** A hypothesis such as `a_k >= 0`, which also applies to the initial values. */
 export interface GeneralLimit {

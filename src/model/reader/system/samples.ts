@@ -4,11 +4,11 @@
  * argument.
  */
 
-import { plural } from '../../../common/layout.js';
-import { ownValue } from '../../../common/records.js';
-import { GRADIENT_NAMES, rejectFixedSample, SAMPLE_ORACLE } from '../../../language/check/samples.js';
-import { withGradientDefined } from '../../../language/check/shorthands.js';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.js';
+import { plural } from '../../../common/layout.ts';
+import { ownValue } from '../../../common/records.ts';
+import { GRADIENT_NAMES, rejectFixedSample, SAMPLE_ORACLE } from '../../../language/check/samples.ts';
+import { withGradientDefined } from '../../../language/check/shorthands.ts';
+import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
 import {
   allNodes,
   bareName,
@@ -19,11 +19,11 @@ import {
   nameNode,
   structureOf,
   UNNAMED_SAMPLE,
-} from '../../../language/syntax/ast.js';
-import { fail, replacing, spanText } from '../../../language/syntax/source.js';
-import { callNode, indexNode, mapChildren, namesIn, nodesIn, rewriteNodes } from '../formulas/nodes.js';
-import { type Relation, statementOf } from '../formulas/relations.js';
-import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.js';
+} from '../../../language/syntax/ast.ts';
+import { fail, replacing, spanText } from '../../../language/syntax/source.ts';
+import { callNode, indexNode, mapChildren, namesIn, nodesIn, rewriteNodes } from '../formulas/nodes.ts';
+import { type Relation, statementOf } from '../formulas/relations.ts';
+import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.ts';
 
 /** The standard names of a compressor and of an inexact gradient. */
 export const RANDOM_ORACLES: Readonly<Record<string, string>> = { C: 'C', Ccal: 'C', d: 'd' };
@@ -82,8 +82,11 @@ class Samples {
   private readonly compressed: string[] = [];
   /** The number of subscripts that the method gives each sample. */
   private readonly indexCounts = new Map<string, number>();
+  private readonly setting: SampleSetting;
 
-  constructor(private readonly setting: SampleSetting) {}
+  constructor(setting: SampleSetting) {
+    this.setting = setting;
+  }
 
   visit(original: Node, place: Place): Node {
     const bound = original.kind === 'reduce' ? [...place.bound, original.binder.variable.name] : place.bound;

@@ -1,25 +1,25 @@
 /** Decides whether a test case satisfies the hypotheses of a theorem. */
 
-import { compile, evaluate, freeSymbols, soleSymbol } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { userName } from '../../../language/ir/symbols.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { parameterFormula } from '../../definitions/method.js';
-import { describeDomain, isInDomain } from '../../definitions/parameterDomains.js';
-import type { ParameterRule, Theorem } from '../../definitions/theorem.js';
-import { isCondition } from '../../problems/assumption.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { constantDivisors } from '../compile/divisors.js';
-import { buildSetup, factsOf } from '../setup/buildSetup.js';
-import { brokenIteration, describeHypothesis, isOfFamily } from '../setup/hypotheses.js';
-import { requirementsOf } from '../setup/registry.js';
-import { scopeOf } from '../setup/symbolValues.js';
-import type { TestCase } from '../setup/testCase.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import { lacksEmpiricalStep } from '../setup/training.js';
-import { symbolText } from '../text/describe.js';
-import { brokenDefinition } from './bindParameters.js';
+import { compile, evaluate, freeSymbols, soleSymbol } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { userName } from '../../../language/ir/symbols.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { parameterFormula } from '../../definitions/method.ts';
+import { describeDomain, isInDomain } from '../../definitions/parameterDomains.ts';
+import type { ParameterRule, Theorem } from '../../definitions/theorem.ts';
+import { isCondition } from '../../problems/assumption.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { constantDivisors } from '../compile/divisors.ts';
+import { buildSetup, factsOf } from '../setup/buildSetup.ts';
+import { brokenIteration, describeHypothesis, isOfFamily } from '../setup/hypotheses.ts';
+import { requirementsOf } from '../setup/registry.ts';
+import { scopeOf } from '../setup/symbolValues.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { lacksEmpiricalStep } from '../setup/training.ts';
+import { symbolText } from '../text/describe.ts';
+import { brokenDefinition } from './bindParameters.ts';
 
 /** Whether a test case lies within the test ranges of the parameters and satisfies the conditions, and can run. */
 export function admissible(underTest: TheoremUnderTest, testCase: TestCase): boolean {

@@ -3,11 +3,11 @@
  * an ablation, which removes an assumption. A measure is a quantity that a run computes, such as the gap.
  */
 
-import { keysOfMeasure } from '../../../language/ir/formula.js';
-import { applyChange } from '../../definitions/applyChange.js';
-import type { Claim } from '../../definitions/claim.js';
-import type { Change, Theorem } from '../../definitions/theorem.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../setup/theoremUnderTest.js';
+import { keysOfMeasure } from '../../../language/ir/formula.ts';
+import { applyChange } from '../../definitions/applyChange.ts';
+import type { Claim } from '../../definitions/claim.ts';
+import type { Change, Theorem } from '../../definitions/theorem.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../setup/theoremUnderTest.ts';
 
 /** Expands a change that applies to any claim into one change for each claim that should hold. */
 export function perClaimChanges<C extends Change>(theorem: Theorem, change: C): C[] {

@@ -5,14 +5,14 @@
  * use eta while the bound uses h, so a value for eta must also determine h.
  */
 
-import { FormulaError } from '../../../common/errors.js';
-import { evaluate, freeSymbols, hasPlaceholder, mapLeaves, valueKey, withValue } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { UNKNOWN, unknownIn } from '../../../language/ir/solve.js';
-import { formulaText } from '../../../language/print/formula.js';
-import type { ParameterRule, Theorem } from '../../definitions/theorem.js';
-import { hypothesisOf } from '../setup/hypotheses.js';
-import { DEFINITION_SLACK } from '../tolerances.js';
+import { FormulaError } from '../../../common/errors.ts';
+import { evaluate, freeSymbols, hasPlaceholder, mapLeaves, valueKey, withValue } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { UNKNOWN, unknownIn } from '../../../language/ir/solve.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import type { ParameterRule, Theorem } from '../../definitions/theorem.ts';
+import { hypothesisOf } from '../setup/hypotheses.ts';
+import { DEFINITION_SLACK } from '../tolerances.ts';
 
 type Rules = Theorem['parameters'];
 type Values = Readonly<Record<string, number>>;

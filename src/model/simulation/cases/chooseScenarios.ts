@@ -3,11 +3,11 @@
  * (axis) of a problem, such as the objective or the noise, and a combination has one scenario for each part.
  */
 
-import { hash } from '../../../numerics/random.js';
-import type { Scenario } from '../../problems/scenario.js';
-import { factNames } from '../setup/registry.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import type { ScenarioCombination } from './generateTestCase.js';
+import { hash } from '../../../numerics/random.ts';
+import type { Scenario } from '../../problems/scenario.ts';
+import { factNames } from '../setup/registry.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import type { ScenarioCombination } from './generateTestCase.ts';
 
 /**
  * Returns at most `limit` combinations. The user's scenarios come first. Then come the most general ones, since a claim

@@ -8,17 +8,17 @@
  */
 
 import type * as fc from 'fast-check';
-import { freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { conjuncts } from '../../../language/ir/traverse.js';
-import { drawOne } from '../../../numerics/draws.js';
-import type { Claim } from '../../definitions/claim.js';
-import { floatScopeOf } from '../setup/symbolValues.js';
-import type { TestCase } from '../setup/testCase.js';
-import { measuredSymbols, type TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import { AttemptsExhausted, TestCaseArbitrary } from './generateTestCase.js';
-import { hardCombinations, withHardHalf } from './hardScenarios.js';
-import { combinationsSatisfying, scenarioCombinations } from './scenarioCombinations.js';
+import { freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { conjuncts } from '../../../language/ir/traverse.ts';
+import { drawOne } from '../../../numerics/draws.ts';
+import type { Claim } from '../../definitions/claim.ts';
+import { floatScopeOf } from '../setup/symbolValues.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import { measuredSymbols, type TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { AttemptsExhausted, TestCaseArbitrary } from './generateTestCase.ts';
+import { hardCombinations, withHardHalf } from './hardScenarios.ts';
+import { combinationsSatisfying, scenarioCombinations } from './scenarioCombinations.ts';
 
 /** The test cases of a theorem, in equal parts for some of its claims. They shrink within the theorem's whole class. */
 export class ClaimTestCases extends TestCaseArbitrary {

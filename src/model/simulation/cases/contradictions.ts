@@ -1,6 +1,6 @@
 /** Recognizes assumptions that no function satisfies together. A theorem with them is vacuous. */
 
-import { GRADIENT_LENGTHS, impliedProperties, type Library } from '../setup/registry.js';
+import { GRADIENT_LENGTHS, impliedProperties, type Library } from '../setup/registry.ts';
 
 interface Contradiction {
   /** Each property of the first list excludes each of the second. */

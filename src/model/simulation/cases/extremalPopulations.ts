@@ -1,16 +1,16 @@
 /** Test cases on the populations that are known to be the least stable. */
 
-import { hash } from '../../../numerics/random.js';
-import { sample } from '../../problems/generators.js';
-import type { LabeledTestCase } from '../run/testRunner.js';
-import { buildSetup } from '../setup/buildSetup.js';
-import { isTested, requirementsOf, satisfiesAll } from '../setup/registry.js';
-import type { ComposedInstance } from '../setup/testCase.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import { lacksEmpiricalStep } from '../setup/training.js';
-import { chooseParameters } from './generateTestCase.js';
-import { scenarioCombinations } from './scenarioCombinations.js';
-import { ruledOut } from './userTestCase.js';
+import { hash } from '../../../numerics/random.ts';
+import { sample } from '../../problems/generators.ts';
+import type { LabeledTestCase } from '../run/testRunner.ts';
+import { buildSetup } from '../setup/buildSetup.ts';
+import { isTested, requirementsOf, satisfiesAll } from '../setup/registry.ts';
+import type { ComposedInstance } from '../setup/testCase.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { lacksEmpiricalStep } from '../setup/training.ts';
+import { chooseParameters } from './generateTestCase.ts';
+import { scenarioCombinations } from './scenarioCombinations.ts';
+import { ruledOut } from './userTestCase.ts';
 
 /**
  * The worst smooth convex losses are x and -x. Nonsmooth ones need a long run in which few examples are drawn twice.

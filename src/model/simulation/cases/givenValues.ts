@@ -1,13 +1,13 @@
 /** Turns the values that a user gives, such as eta = 1/L, into numbers for the free parameters of a theorem. */
 
-import { InstanceError } from '../../../common/errors.js';
-import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Theorem } from '../../definitions/theorem.js';
-import { hypothesisOf } from '../setup/hypotheses.js';
-import { bindParameters, definedParameters } from './bindParameters.js';
-import { minimizeBound } from './tuneBound.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { evaluate, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Theorem } from '../../definitions/theorem.ts';
+import { hypothesisOf } from '../setup/hypotheses.ts';
+import { bindParameters, definedParameters } from './bindParameters.ts';
+import { minimizeBound } from './tuneBound.ts';
 
 type Rules = Theorem['parameters'];
 type Values = Readonly<Record<string, number>>;

@@ -8,10 +8,10 @@
  * of the rank fails only on the scenarios of high rank.
  */
 
-import type { Scenario } from '../../problems/scenario.js';
-import { factNames, isSmallerClass, type Library, requirementsOf } from '../setup/registry.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import type { ScenarioCombination } from './generateTestCase.js';
+import type { Scenario } from '../../problems/scenario.ts';
+import { factNames, isSmallerClass, type Library, requirementsOf } from '../setup/registry.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import type { ScenarioCombination } from './generateTestCase.ts';
 
 /** The items that lie in no known smaller class than some assumption, if they are fewer than a third. */
 export interface HardItems<Item> {

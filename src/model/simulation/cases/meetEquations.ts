@@ -6,17 +6,17 @@
  * scenario certifies. Rescaling the built problem instead would round its minimizer, and so refute true linear rates.
  */
 
-import { InstanceError } from '../../../common/errors.js';
-import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isApply } from '../../../language/ir/traverse.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { AXES } from '../../problems/assumption.js';
-import { buildSetup } from '../setup/buildSetup.js';
-import { constantsOf } from '../setup/symbolValues.js';
-import type { ComposedInstance } from '../setup/testCase.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import { HYPOTHESIS_ROUNDING } from '../tolerances.js';
+import { InstanceError } from '../../../common/errors.ts';
+import { evaluate, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isApply } from '../../../language/ir/traverse.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { AXES } from '../../problems/assumption.ts';
+import { buildSetup } from '../setup/buildSetup.ts';
+import { constantsOf } from '../setup/symbolValues.ts';
+import type { ComposedInstance } from '../setup/testCase.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { HYPOTHESIS_ROUNDING } from '../tolerances.ts';
 
 /** An instance as a function of the factor on one of its fields or constants. */
 type Ray = (factor: number) => ComposedInstance;

@@ -10,22 +10,22 @@
  * the other properties imply it.
  */
 
-import { hypotOf } from '../../../common/arrays.js';
-import { InstanceError } from '../../../common/errors.js';
-import { hash, type Stream, stream } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { Problem } from '../../problems/problem.js';
-import type { Effort } from '../effort.js';
-import type { LabeledTestCase } from '../run/testRunner.js';
-import { buildSetup, factsOf } from '../setup/buildSetup.js';
-import { withHypothesesAsRanges } from '../setup/hypotheses.js';
-import { isFeasible } from '../setup/movedStart.js';
-import { requirementsOf } from '../setup/registry.js';
-import type { TestCase } from '../setup/testCase.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import { admissible } from './admissibility.js';
-import { chooseParameters } from './generateTestCase.js';
+import { hypotOf } from '../../../common/arrays.ts';
+import { InstanceError } from '../../../common/errors.ts';
+import { hash, type Stream, stream } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { Effort } from '../effort.ts';
+import type { LabeledTestCase } from '../run/testRunner.ts';
+import { buildSetup, factsOf } from '../setup/buildSetup.ts';
+import { withHypothesesAsRanges } from '../setup/hypotheses.ts';
+import { isFeasible } from '../setup/movedStart.ts';
+import { requirementsOf } from '../setup/registry.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { admissible } from './admissibility.ts';
+import { chooseParameters } from './generateTestCase.ts';
 
 /** The number of the theorem's examples that are moved in both ways. They are where its bounds have no room. */
 const EXAMPLES = 2;

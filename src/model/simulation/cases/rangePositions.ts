@@ -1,6 +1,6 @@
 /** Converts between values and their positions in a range, which go from 0 at its lower end to 1 at its upper end. */
 import * as fc from 'fast-check';
-import { pow } from '../../../numerics/pow.js';
+import { pow } from '../../../numerics/pow.ts';
 
 /** A range whose ends have been evaluated. */
 export interface NumericRange {

@@ -3,10 +3,10 @@
  *
  * `own` is data that the theorem itself generates. `slack` loosens the constants of the instance.
  */
-import { AXES } from '../../problems/assumption.js';
-import { scenarioNamed } from '../setup/registry.js';
-import type { ComposedInstance, TestCase } from '../setup/testCase.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
+import { AXES } from '../../problems/assumption.ts';
+import { scenarioNamed } from '../setup/registry.ts';
+import type { ComposedInstance, TestCase } from '../setup/testCase.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
 
 /**
  * Yields test cases that differ from a given one in one simplification, the largest first. They may be inadmissible.

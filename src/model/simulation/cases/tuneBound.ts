@@ -1,8 +1,8 @@
 /** Chooses the parameters that minimize a bound, and finds the number of iterations after which it reaches a target. */
-import { compile } from '../../../language/ir/formula.js';
-import { float64 } from '../../../numerics/arithmetic.js';
-import type { ParameterRule } from '../../definitions/theorem.js';
-import { hypothesisOf } from '../setup/hypotheses.js';
+import { compile } from '../../../language/ir/formula.ts';
+import { float64 } from '../../../numerics/arithmetic.ts';
+import type { ParameterRule } from '../../definitions/theorem.ts';
+import { hypothesisOf } from '../setup/hypotheses.ts';
 
 type Values = Record<string, number>;
 type FreeRule = Exclude<ParameterRule, { kind: 'formula' }>;

@@ -5,25 +5,25 @@
  * problem that is built from such instances. Its facts are its declared properties with their constants.
  */
 
-import { DefinitionError, formatValue, ScenarioError, UnsupportedError } from '../../../common/errors.js';
-import { ownValue } from '../../../common/records.js';
-import { suggestKnown } from '../../../common/suggestions.js';
-import { type Check, callable, checkFields, flag, integer, record } from '../../../common/validateFields.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { hash, type Stream, stream } from '../../../numerics/random.js';
-import { type Assumption, AXES, fieldOf } from '../../problems/assumption.js';
-import { expectLength } from '../../problems/expectLength.js';
-import { sample } from '../../problems/generators.js';
-import type { Objective, Problem } from '../../problems/problem.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import type { Scenario } from '../../problems/scenario.js';
-import { verifyConstants } from '../freeForm/verifyConstants.js';
-import { catchUnsupported } from '../run/testRunner.js';
-import { buildSetup } from '../setup/buildSetup.js';
-import { expectDeclaration, type Library, satisfiesAll, scenarioNamed } from '../setup/registry.js';
-import { findViolation } from '../setup/spotCheckCondition.js';
-import type { TestCase } from '../setup/testCase.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
+import { DefinitionError, formatValue, ScenarioError, UnsupportedError } from '../../../common/errors.ts';
+import { ownValue } from '../../../common/records.ts';
+import { suggestKnown } from '../../../common/suggestions.ts';
+import { type Check, callable, checkFields, flag, integer, record } from '../../../common/validateFields.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { hash, type Stream, stream } from '../../../numerics/random.ts';
+import { type Assumption, AXES, fieldOf } from '../../problems/assumption.ts';
+import { expectLength } from '../../problems/expectLength.ts';
+import { sample } from '../../problems/generators.ts';
+import type { Objective, Problem } from '../../problems/problem.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import type { Scenario } from '../../problems/scenario.ts';
+import { verifyConstants } from '../freeForm/verifyConstants.ts';
+import { catchUnsupported } from '../run/testRunner.ts';
+import { buildSetup } from '../setup/buildSetup.ts';
+import { expectDeclaration, type Library, satisfiesAll, scenarioNamed } from '../setup/registry.ts';
+import { findViolation } from '../setup/spotCheckCondition.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
 
 /** The result of {@link auditScenario}. */
 export interface ScenarioAudit {

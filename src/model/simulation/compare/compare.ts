@@ -25,18 +25,18 @@
  * The rule itself is `compareInequality`. The states of a row concern only a user's solver, and can be skipped.
  */
 
-import { DefinitionError } from '../../../common/errors.js';
-import { countWork } from '../../../common/work.js';
-import { compile, freeSymbols, previousKeys } from '../../../language/ir/formula.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { type Claim, isQualitativeLimit } from '../../definitions/claim.js';
-import { roughField } from '../arithmetics.js';
-import { ROW_WORK } from '../run/rowScope.js';
-import { isFiniteIn, ROW_STATE, ROW_STATES, withRowStates } from '../run/rowStates.js';
-import { assumedName } from '../setup/symbolValues.js';
-import { FLOAT_SLACK, MEASURE_ROUNDING, PRECISE_SLACK, ROUNDING_MULTIPLE } from '../tolerances.js';
+import { DefinitionError } from '../../../common/errors.ts';
+import { countWork } from '../../../common/work.ts';
+import { compile, freeSymbols, previousKeys } from '../../../language/ir/formula.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { type Claim, isQualitativeLimit } from '../../definitions/claim.ts';
+import { roughField } from '../arithmetics.ts';
+import { ROW_WORK } from '../run/rowScope.ts';
+import { isFiniteIn, ROW_STATE, ROW_STATES, withRowStates } from '../run/rowStates.ts';
+import { assumedName } from '../setup/symbolValues.ts';
+import { FLOAT_SLACK, MEASURE_ROUNDING, PRECISE_SLACK, ROUNDING_MULTIPLE } from '../tolerances.ts';
 
 /** The result of comparing the two sides of a claim in one row. */
 export interface Comparison {
@@ -63,15 +63,31 @@ export type RoundingErrors = Readonly<Record<string, number>>;
 
 /** A comparison that formats its sides on demand, since few comparisons are ever printed. */
 class LazyComparison implements Comparison {
+  readonly ratio: number;
+  readonly outcome: Comparison['outcome'];
+  readonly left: number;
+  readonly right: number;
+  private readonly lhs: Scalar;
+  private readonly rhs: Scalar;
+  readonly excess: Scalar;
+
   constructor(
-    readonly ratio: number,
-    readonly outcome: Comparison['outcome'],
-    readonly left: number,
-    readonly right: number,
-    private readonly lhs: Scalar,
-    private readonly rhs: Scalar,
-    readonly excess: Scalar,
-  ) {}
+    ratio: number,
+    outcome: Comparison['outcome'],
+    left: number,
+    right: number,
+    lhs: Scalar,
+    rhs: Scalar,
+    excess: Scalar,
+  ) {
+    this.ratio = ratio;
+    this.outcome = outcome;
+    this.left = left;
+    this.right = right;
+    this.lhs = lhs;
+    this.rhs = rhs;
+    this.excess = excess;
+  }
 
   get leftText(): string {
     return String(this.lhs);

@@ -4,24 +4,24 @@
  * An exact expectation is a weighted mean over sample paths, which are the possible outcomes of a run's random choices.
  */
 
-import { DefinitionError, UnsupportedError } from '../../../common/errors.js';
-import { compile, freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { averagedIn, type Claim, isConditional } from '../../definitions/claim.js';
-import type { Measurements } from '../../definitions/theorem.js';
-import type { Precision } from '../arithmetics.js';
-import { pathWeight } from '../enumerate.js';
-import type { Observed } from '../run/prepareRuns.js';
-import { rowScope, rowScopes } from '../run/rowScope.js';
-import type { LabeledTestCase, RunPath, TestRunner } from '../run/testRunner.js';
-import type { TestCase } from '../setup/testCase.js';
-import { measuredSymbols } from '../setup/theoremUnderTest.js';
-import { claimText } from '../text/describe.js';
-import { type Comparer, type Comparison, comparer } from './compare.js';
-import { failureEvents } from './exactProbability.js';
+import { DefinitionError, UnsupportedError } from '../../../common/errors.ts';
+import { compile, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { averagedIn, type Claim, isConditional } from '../../definitions/claim.ts';
+import type { Measurements } from '../../definitions/theorem.ts';
+import type { Precision } from '../arithmetics.ts';
+import { pathWeight } from '../enumerate.ts';
+import type { Observed } from '../run/prepareRuns.ts';
+import { rowScope, rowScopes } from '../run/rowScope.ts';
+import type { LabeledTestCase, RunPath, TestRunner } from '../run/testRunner.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import { measuredSymbols } from '../setup/theoremUnderTest.ts';
+import { claimText } from '../text/describe.ts';
+import { type Comparer, type Comparison, comparer } from './compare.ts';
+import { failureEvents } from './exactProbability.ts';
 
 /** One comparison of a claim's two sides, usually at one iteration of one run, with all that is needed to repeat it. */
 export interface ComparisonRecord {

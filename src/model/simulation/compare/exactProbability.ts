@@ -1,19 +1,19 @@
 /** Computes the probability that the event of a claim fails, as a sum over all sample paths of a test case. */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { literal } from '../../../language/ir/build.js';
-import { freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { type Claim, everyRun } from '../../definitions/claim.js';
-import type { Measurements } from '../../definitions/theorem.js';
-import type { Precision } from '../arithmetics.js';
-import { pathWeight } from '../enumerate.js';
-import { rowScope, rowScopes } from '../run/rowScope.js';
-import type { RunPath, TestRunner } from '../run/testRunner.js';
-import type { TestCase } from '../setup/testCase.js';
-import { measuredSymbols } from '../setup/theoremUnderTest.js';
-import { type Comparison, comparer } from './compare.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { literal } from '../../../language/ir/build.ts';
+import { freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { type Claim, everyRun } from '../../definitions/claim.ts';
+import type { Measurements } from '../../definitions/theorem.ts';
+import type { Precision } from '../arithmetics.ts';
+import { pathWeight } from '../enumerate.ts';
+import { rowScope, rowScopes } from '../run/rowScope.ts';
+import type { RunPath, TestRunner } from '../run/testRunner.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import { measuredSymbols } from '../setup/theoremUnderTest.ts';
+import { type Comparison, comparer } from './compare.ts';
 
 /** The event that a claim fails in one row, or in any row if the claim is about all of them at once. */
 export interface FailureEvent {

@@ -1,9 +1,9 @@
 /** Reports the iterations at which the user's code kept a claim from being compared. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { formatCount, formatNumber, plural } from '../../../common/layout.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { Theorem } from '../../definitions/theorem.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { formatCount, formatNumber, plural } from '../../../common/layout.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { Theorem } from '../../definitions/theorem.ts';
 
 /** The hint for each failure of a solver with x_1 = x_0. */
 export const REPEATS_START =

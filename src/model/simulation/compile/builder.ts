@@ -5,13 +5,13 @@
  * its depth of nesting.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { COUNTER } from '../../../language/ir/build.js';
-import type { Expr, Reference, Variable } from '../../../language/ir/nodes.js';
-import { isQuery, keyOf, offsetFrom, subexpressions, timeOf } from '../../../language/ir/traverse.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { type Code, emptyLayout, type RunFrame, vectorAt } from './frame.js';
-import { Loops } from './loops.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { COUNTER } from '../../../language/ir/build.ts';
+import type { Expr, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { isQuery, keyOf, offsetFrom, subexpressions, timeOf } from '../../../language/ir/traverse.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { type Code, emptyLayout, type RunFrame, vectorAt } from './frame.ts';
+import { Loops } from './loops.ts';
 
 /** Code that runs together: an iteration, the body of a loop, or one case of a conditional. */
 export interface Block {

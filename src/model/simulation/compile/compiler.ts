@@ -1,9 +1,9 @@
 /** Joins the compilers of scalars and of vectors. */
 
-import { Builder } from './builder.js';
-import type { Compiler, Environment } from './context.js';
-import { compileScalar } from './scalars.js';
-import { compileVector, writeVector } from './vectors.js';
+import { Builder } from './builder.ts';
+import type { Compiler, Environment } from './context.ts';
+import { compileScalar } from './scalars.ts';
+import { compileVector, writeVector } from './vectors.ts';
 
 export function createCompiler(environment: Environment): Compiler {
   const compiler: Compiler = {

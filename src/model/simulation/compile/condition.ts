@@ -3,20 +3,20 @@
  * many. The caller writes the points into slots of the frame, which is the memory of the compiled code (`frame.ts`).
  */
 
-import { append } from '../../../common/arrays.js';
-import type { CheckedCondition, QuantifiedKind } from '../../../language/check/condition.js';
-import { quantifiedIn, START } from '../../../language/check/condition.js';
-import { apply, literal, magnitude } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.js';
-import { conjuncts, contains, isApply, isQuery, isScalar } from '../../../language/ir/traverse.js';
-import { fail } from '../../../language/syntax/source.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { isRandomQuery } from './builder.js';
-import { createCompiler } from './compiler.js';
-import { COUNT_SLOT, type Code, type RunFrame, slotOf, startOf } from './frame.js';
-import { bindIndex, compileCondition, isRelation } from './integers.js';
-import { roundingError } from './rounding.js';
-import { compileBranch } from './scalars.js';
+import { append } from '../../../common/arrays.ts';
+import type { CheckedCondition, QuantifiedKind } from '../../../language/check/condition.ts';
+import { quantifiedIn, START } from '../../../language/check/condition.ts';
+import { apply, literal, magnitude } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.ts';
+import { conjuncts, contains, isApply, isQuery, isScalar } from '../../../language/ir/traverse.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { isRandomQuery } from './builder.ts';
+import { createCompiler } from './compiler.ts';
+import { COUNT_SLOT, type Code, type RunFrame, slotOf, startOf } from './frame.ts';
+import { bindIndex, compileCondition, isRelation } from './integers.ts';
+import { roundingError } from './rounding.ts';
+import { compileBranch } from './scalars.ts';
 
 /**
  * One comparison of a condition. An equation of two vectors has the kind `apart`, and compares their distance with 0.
@@ -50,11 +50,8 @@ const isExpectation = (expr: Expr): boolean => expr.op === 'statistic' && expr.s
 const isRandom = (expr: Expr): boolean => !isExpectation(expr) && (isRandomQuery(expr) || expr.args.some(isRandom));
 
 export class CompiledCondition {
-  private readonly c = createCompiler({
-    scalar: (expr) => (isExpectation(expr) ? this.scalarMean(expr) : undefined),
-    vector: (expr) => this.vector(expr),
-  });
-  readonly layout = this.c.builder.layout;
+  private readonly c;
+  readonly layout;
   /** The last one changes most often. */
   readonly quantifiers: Quantifier[] = [];
   /** Stage 0 runs once, and stage i whenever quantifier i - 1 has a new value. */
@@ -68,12 +65,18 @@ export class CompiledCondition {
   readonly usesProjection: boolean;
   private readonly vectors = new Map<Variable | 'minimizer', Code<Vector>>();
   private samplingErrors: number[] = [];
+  private readonly condition: CheckedCondition;
+  private readonly withRounding: boolean;
 
   /** @param withRounding - Whether to bound the rounding errors, which needs numbers that are known. */
-  constructor(
-    private readonly condition: CheckedCondition,
-    private readonly withRounding: boolean,
-  ) {
+  constructor(condition: CheckedCondition, withRounding: boolean) {
+    this.condition = condition;
+    this.withRounding = withRounding;
+    this.c = createCompiler({
+      scalar: (expr) => (isExpectation(expr) ? this.scalarMean(expr) : undefined),
+      vector: (expr) => this.vector(expr),
+    });
+    this.layout = this.c.builder.layout;
     const parts = [condition.holds, condition.when ?? condition.holds];
     this.layout.indices = DRAWS_SLOT + 1;
     this.usesProjection = parts.some((expr) => contains(expr, (part) => isQuery(part, 'project')));

@@ -3,12 +3,12 @@
  * compiler turns the formulas of a theorem (its IR) into `Code`: closures that operate on the memory of one run.
  */
 
-import { FormulaError } from '../../../common/errors.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { factsAt, spanText } from '../../../language/syntax/source.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Builder } from './builder.js';
-import type { Code } from './frame.js';
+import { FormulaError } from '../../../common/errors.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { factsAt, spanText } from '../../../language/syntax/source.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Builder } from './builder.ts';
+import type { Code } from './frame.ts';
 
 /** Supplies the values that are not computed from their operands. It is asked first about every node. */
 export interface Environment {

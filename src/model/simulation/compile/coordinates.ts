@@ -6,14 +6,14 @@
  * A reduction is a sum, a maximum or the like over an index.
  */
 
-import { DIMENSION, reference, variable } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.js';
-import { boundBy, contains, freeVariables, isScalar, keyOf, mentions } from '../../../language/ir/traverse.js';
-import type { DenseValue } from '../../../numerics/denseValues.js';
-import type { Field, Vector } from '../../../numerics/spaces/space.js';
-import { type DenseCode, DenseCompiler, Evaluation } from '../dense/evaluator.js';
-import { type Compiler, unsupported } from './context.js';
-import type { Code } from './frame.js';
+import { DIMENSION, reference, variable } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.ts';
+import { boundBy, contains, freeVariables, isScalar, keyOf, mentions } from '../../../language/ir/traverse.ts';
+import type { DenseValue } from '../../../numerics/denseValues.ts';
+import type { Field, Vector } from '../../../numerics/spaces/space.ts';
+import { type DenseCode, DenseCompiler, Evaluation } from '../dense/evaluator.ts';
+import { type Compiler, unsupported } from './context.ts';
+import type { Code } from './frame.ts';
 
 /** Tests whether a node reads the run or the problem, or is a sum over their iterations or components. */
 function readsRun(expr: Expr): boolean {

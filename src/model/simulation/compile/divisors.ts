@@ -2,9 +2,9 @@
  * Finds the divisors of an update rule that are the same in all iterations, so that a test case can avoid their zeros.
  */
 
-import { mapLeaves, symbolic } from '../../../language/ir/formula.js';
-import type { Expr, UpdateRule } from '../../../language/ir/nodes.js';
-import { parameterKey } from '../../../language/ir/symbols.js';
+import { mapLeaves, symbolic } from '../../../language/ir/formula.ts';
+import type { Expr, UpdateRule } from '../../../language/ir/nodes.ts';
+import { parameterKey } from '../../../language/ir/symbols.ts';
 import {
   allStatements,
   expressionsOf,
@@ -12,8 +12,8 @@ import {
   keyOf,
   references,
   subexpressions,
-} from '../../../language/ir/traverse.js';
-import { isParametric } from './scalars.js';
+} from '../../../language/ir/traverse.ts';
+import { isParametric } from './scalars.ts';
 
 const cache = new WeakMap<UpdateRule, readonly Expr[]>();
 

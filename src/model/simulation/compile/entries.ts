@@ -1,10 +1,10 @@
 /** Evaluates entrywise vector expressions without fused loops, in any arithmetic. */
 
-import type { Primitive } from '../../../language/ir/nodes.js';
-import { scalarOperation } from '../../../language/ir/scalarOperations.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Code } from './frame.js';
-import type { VectorEntry } from './loops.js';
+import type { Primitive } from '../../../language/ir/nodes.ts';
+import { scalarOperation } from '../../../language/ir/scalarOperations.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Code } from './frame.ts';
+import type { VectorEntry } from './loops.ts';
 
 /** Returns code that evaluates an entrywise expression coordinate by coordinate. */
 export function entrywiseCode(out: Code<Vector>, entry: VectorEntry): Code {

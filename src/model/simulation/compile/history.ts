@@ -3,8 +3,8 @@
  * x_{k-1}|`.
  */
 
-import type { Scalar, Space, Vector } from '../../../numerics/spaces/space.js';
-import type { Code, RunFrame } from './frame.js';
+import type { Scalar, Space, Vector } from '../../../numerics/spaces/space.ts';
+import type { Code, RunFrame } from './frame.ts';
 
 /** The value of a variable after an iteration. A family x_i has one vector for each component. */
 export type Snapshot = Scalar | Vector | readonly Vector[];
@@ -15,16 +15,21 @@ export type SnapshotKind = 'scalar' | 'vector' | 'family';
 export type Retention = { readonly last: number } | { readonly at: number } | 'all';
 
 export class History {
+  private readonly slot: number;
+  private readonly kind: SnapshotKind;
+  private readonly retention: Retention;
+  private readonly current: Code<Snapshot>;
+
   /**
    * @param slot - The position of the stored values in `run.histories`.
    * @param current - Reads the variable's newest value.
    */
-  constructor(
-    private readonly slot: number,
-    private readonly kind: SnapshotKind,
-    private readonly retention: Retention,
-    private readonly current: Code<Snapshot>,
-  ) {}
+  constructor(slot: number, kind: SnapshotKind, retention: Retention, current: Code<Snapshot>) {
+    this.slot = slot;
+    this.kind = kind;
+    this.retention = retention;
+    this.current = current;
+  }
 
   /** Stores the newest value. It runs once after each iteration, and once before the first. */
   record: Code = (run) => {

@@ -5,16 +5,16 @@
  * to which code is added (`builder.ts`).
  */
 
-import { apply, literal, oracleIndices, sampledComponent } from '../../../language/ir/build.js';
-import type { Expr, ExprOf } from '../../../language/ir/nodes.js';
-import { asProximalStep, type ObjectiveTerm, objectiveTerms } from '../../../language/ir/rewrites.js';
-import { constantIndex, isApply, isQuery, isVariable } from '../../../language/ir/traverse.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { WeightedFunction } from '../../problems/oracleDefinition.js';
-import { type Compiler, unsupported } from './context.js';
-import { type Code, type OracleCall, slotOf } from './frame.js';
-import { checkedPosition, compileInteger, compilePosition, compileStream, compileTime } from './integers.js';
-import { drawsOf } from './sharedDraws.js';
+import { apply, literal, oracleIndices, sampledComponent } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf } from '../../../language/ir/nodes.ts';
+import { asProximalStep, type ObjectiveTerm, objectiveTerms } from '../../../language/ir/rewrites.ts';
+import { constantIndex, isApply, isQuery, isVariable } from '../../../language/ir/traverse.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { WeightedFunction } from '../../problems/oracleDefinition.ts';
+import { type Compiler, unsupported } from './context.ts';
+import { type Code, type OracleCall, slotOf } from './frame.ts';
+import { checkedPosition, compileInteger, compilePosition, compileStream, compileTime } from './integers.ts';
+import { drawsOf } from './sharedDraws.ts';
 
 export function writeQuery(c: Compiler, expr: ExprOf<'oracle'>, out: Code<Vector>, level: number): void {
   const { builder } = c;

@@ -1,8 +1,8 @@
 /** Derives a first-order bound on the rounding error of an expression, in units of the machine precision. */
 
-import { apply, conditional, literal, magnitude, NOW, oracle, reference, SCALAR } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.js';
-import { availableAfter } from '../../../language/ir/time.js';
+import { apply, conditional, literal, magnitude, NOW, oracle, reference, SCALAR } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.ts';
+import { availableAfter } from '../../../language/ir/time.ts';
 import {
   constantIndex,
   isApply,
@@ -12,7 +12,7 @@ import {
   plus,
   substitute,
   timeOf,
-} from '../../../language/ir/traverse.js';
+} from '../../../language/ir/traverse.ts';
 
 const ZERO = literal(0);
 

@@ -2,15 +2,15 @@
  * Compiles the oracle calls that return a scalar: function values, optimal values, mixing weights and line searches.
  */
 
-import { oracleIndices } from '../../../language/ir/build.js';
-import type { ExprOf } from '../../../language/ir/nodes.js';
-import { bestLossOf, lineSearchOf } from '../../../language/ir/rewrites.js';
-import { isQuery } from '../../../language/ir/traverse.js';
-import { fail } from '../../../language/syntax/source.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { type Compiler, unsupported } from './context.js';
-import type { Code } from './frame.js';
-import { checkedPosition, compileInteger, compilePosition, compileTime } from './integers.js';
+import { oracleIndices } from '../../../language/ir/build.ts';
+import type { ExprOf } from '../../../language/ir/nodes.ts';
+import { bestLossOf, lineSearchOf } from '../../../language/ir/rewrites.ts';
+import { isQuery } from '../../../language/ir/traverse.ts';
+import { fail } from '../../../language/syntax/source.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { type Compiler, unsupported } from './context.ts';
+import type { Code } from './frame.ts';
+import { checkedPosition, compileInteger, compilePosition, compileTime } from './integers.ts';
 
 export function compileOracleCall(compiler: Compiler, expr: ExprOf<'oracle'>): Code<Scalar> {
   if (expr.query === 'mixingWeight') return compileMixingWeight(compiler, expr, (run) => run.oracle.weights);

@@ -1,14 +1,14 @@
 /** Compiles sums, means, products, minima, maxima and their positions for scalars over a range of an index. */
 
-import { COUNTER } from '../../../language/ir/build.js';
-import type { Expr, ExprOf } from '../../../language/ir/nodes.js';
-import { isScalarOperation } from '../../../language/ir/scalarOperations.js';
-import { parameterKey } from '../../../language/ir/symbols.js';
-import { indicesOf, isVariable, timeOf } from '../../../language/ir/traverse.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { Compiler } from './context.js';
-import { type Code, isZero, type RunFrame } from './frame.js';
-import { compileLimits, forEachIndex } from './integers.js';
+import { COUNTER } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf } from '../../../language/ir/nodes.ts';
+import { isScalarOperation } from '../../../language/ir/scalarOperations.ts';
+import { parameterKey } from '../../../language/ir/symbols.ts';
+import { indicesOf, isVariable, timeOf } from '../../../language/ir/traverse.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { Compiler } from './context.ts';
+import { type Code, isZero, type RunFrame } from './frame.ts';
+import { compileLimits, forEachIndex } from './integers.ts';
 
 type Combine = (run: RunFrame, a: Scalar, b: Scalar) => Scalar;
 

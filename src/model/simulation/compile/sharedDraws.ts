@@ -7,16 +7,16 @@
  * oracle.
  */
 
-import { oracleIndices, sampledComponent } from '../../../language/ir/build.js';
-import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.js';
-import { constantIndex, freeVariables, isVariable, labelledKey } from '../../../language/ir/traverse.js';
-import type { Stream } from '../../../numerics/random.js';
-import type { Vector } from '../../../numerics/spaces/space.js';
-import type { Sample } from '../../problems/oracles/draw.js';
-import type { Block } from './builder.js';
-import type { Compiler } from './context.js';
-import type { Code, OracleCall, RunFrame, StoredDraw } from './frame.js';
-import { compilePosition } from './integers.js';
+import { oracleIndices, sampledComponent } from '../../../language/ir/build.ts';
+import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.ts';
+import { constantIndex, freeVariables, isVariable, labelledKey } from '../../../language/ir/traverse.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import type { Vector } from '../../../numerics/spaces/space.ts';
+import type { Sample } from '../../problems/oracles/draw.ts';
+import type { Block } from './builder.ts';
+import type { Compiler } from './context.ts';
+import type { Code, OracleCall, RunFrame, StoredDraw } from './frame.ts';
+import { compilePosition } from './integers.ts';
 
 /** A call of a random oracle in the compiled code. */
 interface Site {
@@ -38,8 +38,10 @@ class Draws {
   /** Runs before the first call, and makes the stored draws obsolete. */
   readonly begin: Code;
   private isStored = false;
+  private readonly c: Compiler;
 
-  constructor(private readonly c: Compiler) {
+  constructor(c: Compiler) {
+    this.c = c;
     this.slot = c.builder.layout.draws++;
     this.begin = (run) => {
       if (this.isStored) (run.draws[this.slot] ??= { pass: 0, answers: new Map(), samples: new Map() }).pass++;

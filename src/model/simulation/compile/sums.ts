@@ -1,8 +1,8 @@
 /** Compiles linear combinations of vectors to `Code`: closures that operate on the memory of one run (`frame.ts`). */
 
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import { type Code, inOrder } from './frame.js';
-import type { VectorEntry } from './loops.js';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import { type Code, inOrder } from './frame.ts';
+import type { VectorEntry } from './loops.ts';
 
 /** A vector in a sum, with its factor. */
 export interface Weighted {

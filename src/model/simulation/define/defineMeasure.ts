@@ -1,24 +1,24 @@
 /** Defines measures, the quantities of a run that claims are about. */
 
-import { DefinitionError, FormulaError } from '../../../common/errors.js';
-import { lazyRecord } from '../../../common/lazy.js';
-import { ownValue } from '../../../common/records.js';
-import { anyString, type Check, callable, checkDefinition, code, flag, text } from '../../../common/validateFields.js';
-import { checkMeasure, checkMeasureAlone, isPointName, type VariableKind } from '../../../language/check/measure.js';
-import { splitIndexSuffix } from '../../../language/check/references.js';
-import { UnitInference } from '../../../language/check/unitInference.js';
-import { type Dimension, dimension, showDimension, standardDimensions } from '../../../language/ir/dimension.js';
-import type { Expr, Variable } from '../../../language/ir/nodes.js';
-import { withoutRegularizer } from '../../../language/ir/rewrites.js';
-import { latexOf } from '../../../language/print/latex.js';
-import { latexOfSyntax } from '../../../language/print/latexOfSyntax.js';
-import type { Node } from '../../../language/syntax/ast.js';
-import { allNodes } from '../../../language/syntax/ast.js';
-import { parseExpression } from '../../../language/syntax/parser.js';
-import type { Source } from '../../../language/syntax/source.js';
-import type { Measure } from '../../definitions/measure.js';
-import { compileQuantity } from '../compile/quantity.js';
-import { roundingError } from '../compile/rounding.js';
+import { DefinitionError, FormulaError } from '../../../common/errors.ts';
+import { lazyRecord } from '../../../common/lazy.ts';
+import { ownValue } from '../../../common/records.ts';
+import { anyString, type Check, callable, checkDefinition, code, flag, text } from '../../../common/validateFields.ts';
+import { checkMeasure, checkMeasureAlone, isPointName, type VariableKind } from '../../../language/check/measure.ts';
+import { splitIndexSuffix } from '../../../language/check/references.ts';
+import { UnitInference } from '../../../language/check/unitInference.ts';
+import { type Dimension, dimension, showDimension, standardDimensions } from '../../../language/ir/dimension.ts';
+import type { Expr, Variable } from '../../../language/ir/nodes.ts';
+import { withoutRegularizer } from '../../../language/ir/rewrites.ts';
+import { latexOf } from '../../../language/print/latex.ts';
+import { latexOfSyntax } from '../../../language/print/latexOfSyntax.ts';
+import type { Node } from '../../../language/syntax/ast.ts';
+import { allNodes } from '../../../language/syntax/ast.ts';
+import { parseExpression } from '../../../language/syntax/parser.ts';
+import type { Source } from '../../../language/syntax/source.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import { compileQuantity } from '../compile/quantity.ts';
+import { roundingError } from '../compile/rounding.ts';
 
 /** A measure that is defined in code. */
 export type ProgramMeasure = Omit<Measure, 'is' | 'expression' | 'sameAs' | 'hasValue' | 'startWithRounding'>;

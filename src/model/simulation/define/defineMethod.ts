@@ -1,6 +1,6 @@
 /** Defines optimization methods, by an update rule or in code. */
 
-import { lazyRecord } from '../../../common/lazy.js';
+import { lazyRecord } from '../../../common/lazy.ts';
 import {
   anyString,
   type Check,
@@ -11,18 +11,18 @@ import {
   listOf,
   recordOf,
   text,
-} from '../../../common/validateFields.js';
-import { symbolsOfStatement } from '../../../language/check/targets.js';
-import { checkUpdateRule, type RuleSetting } from '../../../language/check/updateRule.js';
-import { COUNT } from '../../../language/ir/build.js';
-import { keyOf, sizesOf } from '../../../language/ir/traverse.js';
-import { ruleLatex } from '../../../language/print/latex.js';
-import { type RuleNode, structureOf } from '../../../language/syntax/ast.js';
-import { parseRule } from '../../../language/syntax/statements.js';
-import type { ConfiguredMethod, Method, Tunable } from '../../definitions/method.js';
-import type { MethodParameters, ParameterKind } from '../../definitions/methodContext.js';
-import { parseDomain } from '../../definitions/parameterDomains.js';
-import { compileMethod, parametersOf } from '../compile/method.js';
+} from '../../../common/validateFields.ts';
+import { symbolsOfStatement } from '../../../language/check/targets.ts';
+import { checkUpdateRule, type RuleSetting } from '../../../language/check/updateRule.ts';
+import { COUNT } from '../../../language/ir/build.ts';
+import { keyOf, sizesOf } from '../../../language/ir/traverse.ts';
+import { ruleLatex } from '../../../language/print/latex.ts';
+import { type RuleNode, structureOf } from '../../../language/syntax/ast.ts';
+import { parseRule } from '../../../language/syntax/statements.ts';
+import type { ConfiguredMethod, Method, Tunable } from '../../definitions/method.ts';
+import type { MethodParameters, ParameterKind } from '../../definitions/methodContext.ts';
+import { parseDomain } from '../../definitions/parameterDomains.ts';
+import { compileMethod, parametersOf } from '../compile/method.ts';
 
 const KINDS: readonly unknown[] = ['scalar', 'schedule', 'integer'] satisfies ParameterKind[];
 const isParameter: Check = (value) => {

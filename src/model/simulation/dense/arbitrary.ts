@@ -2,9 +2,9 @@
  * Takes the arbitrary values of indexed equations from a table in the test case, so that the search can change them.
  */
 
-import type { Arbitrary } from '../../../language/syntax/ast.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Stream } from '../../../numerics/random.js';
+import type { Arbitrary } from '../../../language/syntax/ast.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Stream } from '../../../numerics/random.ts';
 
 /**
  * Each position is between 0, the lower end of a range, and 1. Indices are grouped in blocks that get the same value.

@@ -3,14 +3,14 @@
  * buffer of that answer, and give the same bits and count the same work as the generic code.
  */
 
-import { countWork } from '../../../common/work.js';
-import type { ExprOf } from '../../../language/ir/nodes.js';
-import type { DenseValue } from '../../../numerics/denseValues.js';
-import type { FloatVector } from '../../../numerics/spaces/float64.js';
-import type { Vector } from '../../../numerics/spaces/space.js';
-import type { Point } from './buffers.js';
-import { ENTRY_WORK, signatureOf } from './floatVectors.js';
-import type { DenseProblem } from './oracles.js';
+import { countWork } from '../../../common/work.ts';
+import type { ExprOf } from '../../../language/ir/nodes.ts';
+import type { DenseValue } from '../../../numerics/denseValues.ts';
+import type { FloatVector } from '../../../numerics/spaces/float64.ts';
+import type { Vector } from '../../../numerics/spaces/space.ts';
+import type { Point } from './buffers.ts';
+import { ENTRY_WORK, signatureOf } from './floatVectors.ts';
+import type { DenseProblem } from './oracles.ts';
 
 interface WithProblem {
   readonly problem?: DenseProblem;

@@ -5,8 +5,8 @@
  * their buffers, and in float64 a linear combination with an oracle call is computed in buffers, by the SIMD kernels.
  */
 
-import { floatField, floatsOf } from '../../../numerics/spaces/float64.js';
-import type { Scalar, Space, Vector } from '../../../numerics/spaces/space.js';
+import { floatField, floatsOf } from '../../../numerics/spaces/float64.ts';
+import type { Scalar, Space, Vector } from '../../../numerics/spaces/space.ts';
 
 export type Point = readonly Scalar[];
 
@@ -26,8 +26,10 @@ export class Buffers {
   private uses = 0;
   private readonly isFloat: boolean;
   private floats?: readonly number[];
+  private readonly space: Space;
 
-  constructor(private readonly space: Space) {
+  constructor(space: Space) {
+    this.space = space;
     this.isFloat = space.coordinates.field === floatField;
   }
 

@@ -5,10 +5,10 @@
  * evaluated. They keep their numbers, and the outcomes of all other streams are enumerated.
  */
 
-import { type DenseValue, mapEntries, zipEntries } from '../../../numerics/denseValues.js';
-import type { Streams } from '../../../numerics/random.js';
-import type { Field } from '../../../numerics/spaces/space.js';
-import { enumeratePaths, type PathProbability, pathWeight } from '../enumerate.js';
+import { type DenseValue, mapEntries, zipEntries } from '../../../numerics/denseValues.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import type { Field } from '../../../numerics/spaces/space.ts';
+import { enumeratePaths, type PathProbability, pathWeight } from '../enumerate.ts';
 
 /** The largest number of outcomes in a conditional expectation. */
 export const MAX_OUTCOMES = 256;
@@ -66,12 +66,15 @@ export class Conditioning<E extends Forkable<E>> {
   /** The expectations inside the one that is being computed, if they are the same in all its outcomes. */
   private readonly invariants = new Map<string, DenseValue>();
   private latestInner?: Required<Time> & { readonly outer: Past<E>; readonly past: Past<E> };
+  private readonly run: E;
+  private readonly states: States<E>;
+  private readonly enclosing?: Enclosing<E>;
 
-  constructor(
-    private readonly run: E,
-    private readonly states: States<E>,
-    private readonly enclosing?: Enclosing<E>,
-  ) {}
+  constructor(run: E, states: States<E>, enclosing?: Enclosing<E>) {
+    this.run = run;
+    this.states = states;
+    this.enclosing = enclosing;
+  }
 
   /**
    * Returns the mean of a value, given the run up to some time.

@@ -1,10 +1,10 @@
 /** Computes the Hessian of a problem by automatic differentiation of its gradient. */
 
-import { differentiating } from '../../../numerics/spaces/differentiating.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { perField } from '../../problems/functions/buildingBlock.js';
-import { dot } from '../../problems/functions/fieldVectors.js';
-import type { Objective, Problem } from '../../problems/problem.js';
+import { differentiating } from '../../../numerics/spaces/differentiating.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { perField } from '../../problems/functions/buildingBlock.ts';
+import { dot } from '../../problems/functions/fieldVectors.ts';
+import type { Objective, Problem } from '../../problems/problem.ts';
 
 /** The properties that imply a continuous Hessian. */
 const TWICE_DIFFERENTIABLE = ['twice-differentiable', 'quadratic', 'hessian-lipschitz', 'self-concordant'];

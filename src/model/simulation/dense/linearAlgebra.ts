@@ -1,11 +1,11 @@
 /** The primitives and norms that take a vector or a matrix as a whole, in any arithmetic. */
 
-import { functions } from '../../../language/ir/functions.js';
-import type { ExprOf } from '../../../language/ir/nodes.js';
-import type { MatrixFunction } from '../../../language/ir/primitives.js';
-import { fail, type Span } from '../../../language/syntax/source.js';
-import { type DenseValue, flatEntries } from '../../../numerics/denseValues.js';
-import { type Coordinates, innerProduct, matrices, type SquareMatrix } from '../../../numerics/spaces/matrices.js';
+import { functions } from '../../../language/ir/functions.ts';
+import type { ExprOf } from '../../../language/ir/nodes.ts';
+import type { MatrixFunction } from '../../../language/ir/primitives.ts';
+import { fail, type Span } from '../../../language/syntax/source.ts';
+import { type DenseValue, flatEntries } from '../../../numerics/denseValues.ts';
+import { type Coordinates, innerProduct, matrices, type SquareMatrix } from '../../../numerics/spaces/matrices.ts';
 import {
   decomposeWithRank,
   exponentialOf,
@@ -14,9 +14,9 @@ import {
   pseudoInverseOf,
   spectralRadiusOf,
   symmetricEigenvalues,
-} from '../../../numerics/spaces/matrixFunctions.js';
-import { polarFactor, singularDecomposition, singularValuesOf } from '../../../numerics/spaces/singularValues.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+} from '../../../numerics/spaces/matrixFunctions.ts';
+import { polarFactor, singularDecomposition, singularValuesOf } from '../../../numerics/spaces/singularValues.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
 
 /** The checker has established the shapes of the operands. */
 type Operation = (a: never, b: never) => DenseValue;

@@ -2,7 +2,7 @@
  * Stores the members of one definition by their indices, so that all members of an iteration can be dropped at once.
  */
 
-import type { DenseValue } from '../../../numerics/denseValues.js';
+import type { DenseValue } from '../../../numerics/denseValues.ts';
 
 /** Marks a member that is being computed. */
 export const PENDING = Symbol('pending');
@@ -73,8 +73,11 @@ export class Members {
 
 /** Members that start as those of another evaluation, which they leave unchanged. */
 export class InheritedMembers extends Members {
-  constructor(private readonly parent: Members) {
+  private readonly parent: Members;
+
+  constructor(parent: Members) {
     super();
+    this.parent = parent;
   }
 
   override get(indices: readonly number[]): Stored {

@@ -1,12 +1,12 @@
 /** Sums, products, minima and maxima over a nonempty range of indices. */
 
-import type { Type } from '../../../language/ir/nodes.js';
-import { scalarOperation } from '../../../language/ir/scalarOperations.js';
-import type { Reduction } from '../../../language/syntax/ast.js';
-import { type DenseValue, mapEntries, zipEntries } from '../../../numerics/denseValues.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { addingFloatVectors } from './floatVectors.js';
+import type { Type } from '../../../language/ir/nodes.ts';
+import { scalarOperation } from '../../../language/ir/scalarOperations.ts';
+import type { Reduction } from '../../../language/syntax/ast.ts';
+import { type DenseValue, mapEntries, zipEntries } from '../../../numerics/denseValues.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { addingFloatVectors } from './floatVectors.ts';
 
 type Reducer = (first: number, last: number, term: (i: number) => DenseValue) => DenseValue;
 

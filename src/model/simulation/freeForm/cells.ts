@@ -5,7 +5,7 @@
  * y = x + (3 - x)*t, for s and t in [0, 1]. So y - x has the factor t, which both sides of an inequality can cancel.
  */
 
-import { type Enclosure, Enclosures, substituted, VARIABLES } from '../../../numerics/enclosures.js';
+import { type Enclosure, Enclosures, substituted, VARIABLES } from '../../../numerics/enclosures.ts';
 
 /** An interval between two neighboring knots, which may be unbounded on one side, or a single point. */
 export type Piece = readonly [from: number, to: number];

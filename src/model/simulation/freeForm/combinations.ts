@@ -1,10 +1,10 @@
 /** Selects the free-form scenarios for a theorem. */
 
-import type { Axis } from '../../problems/assumption.js';
-import type { ScenarioCombination } from '../cases/generateTestCase.js';
-import { candidates, impliedProperties, isTested, requirementsOf } from '../setup/registry.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import { conditionsOnLine } from './conditions.js';
+import type { Axis } from '../../problems/assumption.ts';
+import type { ScenarioCombination } from '../cases/generateTestCase.ts';
+import { candidates, impliedProperties, isTested, requirementsOf } from '../setup/registry.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { conditionsOnLine } from './conditions.ts';
 
 const MAX_COMBINATIONS = 4;
 

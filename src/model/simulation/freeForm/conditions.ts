@@ -1,9 +1,9 @@
 /** The inequalities of a theorem's assumptions, on a problem of one variable. */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Assumption, Requirement } from '../../problems/assumption.js';
-import { compileOnLine, type LineCondition } from '../../problems/conditions/onLine.js';
-import { withTarget } from '../../problems/conditions/targets.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Assumption, Requirement } from '../../problems/assumption.ts';
+import { compileOnLine, type LineCondition } from '../../problems/conditions/onLine.ts';
+import { withTarget } from '../../problems/conditions/targets.ts';
 
 export interface Need {
   readonly requirement: Requirement;

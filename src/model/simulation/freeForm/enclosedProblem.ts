@@ -1,11 +1,11 @@
 /** A problem of one variable in the interval arithmetic of one cell. It shares no evaluation with the fit. */
 
-import { type Enclosure, Enclosures, UNDECIDED } from '../../../numerics/enclosures.js';
-import type { LineProblem } from '../../problems/conditions/onLine.js';
-import { knotsOf, type Line, type TiltedSpline } from '../../problems/line.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import type { Cell, Piece } from './cells.js';
-import { ascending } from './grid.js';
+import { type Enclosure, Enclosures, UNDECIDED } from '../../../numerics/enclosures.ts';
+import type { LineProblem } from '../../problems/conditions/onLine.ts';
+import { knotsOf, type Line, type TiltedSpline } from '../../problems/line.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import type { Cell, Piece } from './cells.ts';
+import { ascending } from './grid.ts';
 
 /** The exact coefficients of 1, x and x^2/2. The last is missing at a kink. */
 type Quadratic = readonly [Enclosure, Enclosure, Enclosure?];
@@ -35,8 +35,10 @@ export class EnclosedProblem {
   private readonly line: Line;
   /** For each piece: the objective, and then each component. */
   private readonly quadratics: ReadonlyMap<Piece, readonly Quadratic[]>;
+  private readonly setup: ProblemSetup;
 
-  constructor(private readonly setup: ProblemSetup) {
+  constructor(setup: ProblemSetup) {
+    this.setup = setup;
     this.line = setup.problem!.line!;
     const { components, interval } = this.line;
     const ends = ascending([-Infinity, ...knotsOf(this.line), 0, ...interval, Infinity]);

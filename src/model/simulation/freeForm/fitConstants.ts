@@ -9,22 +9,22 @@
  * still no proof, which is the job of `verifyConstants.ts`.
  */
 
-import { InstanceError, withoutStackTrace } from '../../../common/errors.js';
-import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { symbolFor } from '../../../language/ir/symbols.js';
-import { conjuncts, isApply } from '../../../language/ir/traverse.js';
-import { pow } from '../../../numerics/pow.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import { rangeOfConstant } from '../../problems/assumption.js';
-import type { LineProblem } from '../../problems/conditions/onLine.js';
-import type { Facts } from '../../problems/facts.js';
-import { piecewiseQuadratic } from '../../problems/functions/piecewiseQuadratic.js';
-import { curvatureAt, knotsOf, type Line, type TiltedSpline } from '../../problems/line.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { conditionsOnLine, isOnSet, type Need } from './conditions.js';
-import { clamp, type Grid, gridOf, type Landmarks, zerosOf } from './grid.js';
-import { EXPONENT, GridTest } from './gridTest.js';
+import { InstanceError, withoutStackTrace } from '../../../common/errors.ts';
+import { evaluate, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { symbolFor } from '../../../language/ir/symbols.ts';
+import { conjuncts, isApply } from '../../../language/ir/traverse.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import { rangeOfConstant } from '../../problems/assumption.ts';
+import type { LineProblem } from '../../problems/conditions/onLine.ts';
+import type { Facts } from '../../problems/facts.ts';
+import { piecewiseQuadratic } from '../../problems/functions/piecewiseQuadratic.ts';
+import { curvatureAt, knotsOf, type Line, type TiltedSpline } from '../../problems/line.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { conditionsOnLine, isOnSet, type Need } from './conditions.ts';
+import { clamp, type Grid, gridOf, type Landmarks, zerosOf } from './grid.ts';
+import { EXPONENT, GridTest } from './gridTest.ts';
 
 const MARGIN = 1.002;
 
@@ -69,11 +69,10 @@ class Fitter {
   /** The constants so far, by the theorem's symbols. */
   private readonly values = new Map<string, number>();
   private freeCount = 0;
+  private readonly options: FitOptions;
 
-  constructor(
-    { problem, noise }: ProblemSetup,
-    private readonly options: FitOptions,
-  ) {
+  constructor({ problem, noise }: ProblemSetup, options: FitOptions) {
+    this.options = options;
     this.line = problem!.line!;
     const { interval } = this.line;
     const [start] = problem!.start;

@@ -1,7 +1,7 @@
 /** The points at which a condition is tested while its constants are fitted to a problem of one variable. */
 
-import { pow } from '../../../numerics/pow.js';
-import type { Line } from '../../problems/line.js';
+import { pow } from '../../../numerics/pow.ts';
+import type { Line } from '../../problems/line.ts';
 
 export const clamp = (x: number, [low, high]: Line['interval']): number => Math.min(high, Math.max(low, x));
 

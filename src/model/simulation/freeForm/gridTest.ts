@@ -1,10 +1,10 @@
 /** Tests a condition on a grid in float64, and finds the tightest value of a constant for which it holds there. */
 
-import { countWork } from '../../../common/work.js';
-import { pow } from '../../../numerics/pow.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { LineCondition, LineProblem, LineRelation, Place } from '../../problems/conditions/onLine.js';
-import { ascending, clamp, type Grid } from './grid.js';
+import { countWork } from '../../../common/work.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { LineCondition, LineProblem, LineRelation, Place } from '../../problems/conditions/onLine.ts';
+import { ascending, clamp, type Grid } from './grid.ts';
 
 /** A fitted constant lies between 2^-EXPONENT and 2^EXPONENT. */
 export const EXPONENT = 24;
@@ -28,15 +28,21 @@ export class GridTest {
   private readonly points = [0, 0];
   private readonly places: readonly Place[];
   private tests = 0;
+  private readonly condition: LineCondition;
+  private readonly grid: Grid;
+  private readonly isFine: boolean;
 
   /** @param constants - The caller changes them between the tests. */
   constructor(
-    private readonly condition: LineCondition,
+    condition: LineCondition,
     problem: LineProblem,
     constants: readonly number[],
-    private readonly grid: Grid,
-    private readonly isFine: boolean,
+    grid: Grid,
+    isFine: boolean,
   ) {
+    this.condition = condition;
+    this.grid = grid;
+    this.isFine = isFine;
     this.places = condition.places(problem, this.points as never, constants as never);
   }
 

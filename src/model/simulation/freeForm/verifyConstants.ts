@@ -3,15 +3,15 @@
  * the line. Each cell in which the interval arithmetic does not decide an inequality is split.
  */
 
-import { append } from '../../../common/arrays.js';
-import { type Enclosure, Enclosures, UNDECIDED } from '../../../numerics/enclosures.js';
-import type { LineCondition, LineRelation, Place } from '../../problems/conditions/onLine.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { requirementsOf } from '../setup/registry.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import { type Cell, coveringCells, halves, sectors } from './cells.js';
-import { conditionsOnLine, isOnSet } from './conditions.js';
-import { EnclosedProblem } from './enclosedProblem.js';
+import { append } from '../../../common/arrays.ts';
+import { type Enclosure, Enclosures, UNDECIDED } from '../../../numerics/enclosures.ts';
+import type { LineCondition, LineRelation, Place } from '../../problems/conditions/onLine.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { requirementsOf } from '../setup/registry.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { type Cell, coveringCells, halves, sectors } from './cells.ts';
+import { conditionsOnLine, isOnSet } from './conditions.ts';
+import { EnclosedProblem } from './enclosedProblem.ts';
 
 /** The limit on the cells of one condition. */
 const MAX_CELLS = 12_000;

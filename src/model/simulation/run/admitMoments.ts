@@ -3,14 +3,14 @@
  * known to be right is refused, and then enumerated or sampled.
  */
 
-import { freeSymbols, initialKey, keysOfMeasure } from '../../../language/ir/formula.js';
-import { isUncertain, noMoments } from '../../../numerics/moments.js';
-import { averagedIn } from '../../definitions/claim.js';
-import type { Measure } from '../../definitions/measure.js';
-import type { Read } from '../../definitions/methodContext.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import type { TestCase } from '../setup/testCase.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
+import { freeSymbols, initialKey, keysOfMeasure } from '../../../language/ir/formula.ts';
+import { isUncertain, noMoments } from '../../../numerics/moments.ts';
+import { averagedIn } from '../../definitions/claim.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import type { Read } from '../../definitions/methodContext.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
 
 /**
  * The built-in noises and compressors have no memory. A user's code may have one, as for sampling without replacement,

@@ -1,20 +1,23 @@
 /** Batches the runs of an external optimizer. */
 
-import { sharedArena } from '../../../numerics/arena.js';
-import type { Streams } from '../../../numerics/random.js';
-import type { Method } from '../../definitions/method.js';
-import type { Problem } from '../../problems/problem.js';
-import type { Interpretation } from '../setup/interpret.js';
+import { sharedArena } from '../../../numerics/arena.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import type { Method } from '../../definitions/method.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { Interpretation } from '../setup/interpret.ts';
 
 /** Executes many runs of an external optimizer in one request, and replays their iterates for measuring. */
 export class BatchedRuns {
   private readonly iteratesByRun = new WeakMap<Streams, readonly (readonly number[])[]>();
+  private readonly method: Method;
+  private readonly parameters: Readonly<Record<string, unknown>>;
+  private readonly horizon: number;
 
-  constructor(
-    private readonly method: Method,
-    private readonly parameters: Readonly<Record<string, unknown>>,
-    private readonly horizon: number,
-  ) {}
+  constructor(method: Method, parameters: Readonly<Record<string, unknown>>, horizon: number) {
+    this.method = method;
+    this.parameters = parameters;
+    this.horizon = horizon;
+  }
 
   runAll(runs: readonly Streams[], { space, oracle, vectorFrom }: Interpretation, { start }: Problem): void {
     const all = sharedArena().during(() =>

@@ -1,11 +1,11 @@
 /** Samples many runs of one test case for a statistical test. */
 
-import { pow } from '../../../numerics/pow.js';
-import type { Streams } from '../../../numerics/random.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import type { Measurements } from '../../definitions/theorem.js';
-import type { TestCase } from '../setup/testCase.js';
-import type { Prepared } from './prepareRuns.js';
+import { pow } from '../../../numerics/pow.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import type { Measurements } from '../../definitions/theorem.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import type { Prepared } from './prepareRuns.ts';
 
 /** The number of iterations of a sampled run at which a claim is compared. */
 const CHECKPOINTS = 5;
@@ -26,12 +26,14 @@ export class Ensemble {
   private readonly at: readonly number[] | undefined;
   /** Rounding errors of the rows of the first run. */
   readonly roundingErrors: readonly Readonly<Record<string, number>>[];
+  private readonly prepared: Prepared;
+  readonly testCase: TestCase;
+  private readonly streams: (run: number) => Streams;
 
-  constructor(
-    private readonly prepared: Prepared,
-    readonly testCase: TestCase,
-    private readonly streams: (run: number) => Streams,
-  ) {
+  constructor(prepared: Prepared, testCase: TestCase, streams: (run: number) => Streams) {
+    this.prepared = prepared;
+    this.testCase = testCase;
+    this.streams = streams;
     this.at = testCase.parameters.T === undefined ? undefined : checkpoints(testCase.parameters.T);
     const first = prepared.run(streams(0), this.at);
     this.scope = first.scope;

@@ -1,10 +1,10 @@
 /** Turns the formulas of a method's parameters into the values that its `init` receives. */
 
-import { withoutCounting } from '../../../common/work.js';
-import { compile, freeSymbols } from '../../../language/ir/formula.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import { type BoundMethod, type Method, parameterFormula } from '../../definitions/method.js';
-import { expectInDomain } from '../../definitions/parameterDomains.js';
+import { withoutCounting } from '../../../common/work.ts';
+import { compile, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import { type BoundMethod, type Method, parameterFormula } from '../../definitions/method.ts';
+import { expectInDomain } from '../../definitions/parameterDomains.ts';
 
 /**
  * Evaluates the parameters of a method in an arithmetic.

@@ -6,34 +6,34 @@
  * each iteration.
  */
 
-import { DefinitionError, formatValue, InstanceError, UnsupportedError } from '../../../common/errors.js';
-import { listed } from '../../../common/suggestions.js';
-import { countWork, withoutCounting } from '../../../common/work.js';
-import { keysOfMeasure, previousKey } from '../../../language/ir/formula.js';
-import { contains, isQuery } from '../../../language/ir/traverse.js';
-import { sharedArena } from '../../../numerics/arena.js';
-import type { Streams } from '../../../numerics/random.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import type { Method } from '../../definitions/method.js';
-import type { Measurements } from '../../definitions/theorem.js';
-import type { Problem } from '../../problems/problem.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { FIELDS, type Precision } from '../arithmetics.js';
-import { filled } from '../compile/frame.js';
-import { BYTES_PER_ROW, expectMemory } from '../memory.js';
-import { buildSetup } from '../setup/buildSetup.js';
-import { type Interpretation, interpretField, interpretFloat, interpretMoments } from '../setup/interpret.js';
-import { requirementsOf } from '../setup/registry.js';
-import { scopeOf } from '../setup/symbolValues.js';
-import type { TestCase } from '../setup/testCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../setup/theoremUnderTest.js';
-import { onTrainingSets } from '../setup/training.js';
-import { expectMoments, guardedMeasures } from './admitMoments.js';
-import { BatchedRuns } from './batchedRuns.js';
-import { methodParameters } from './methodParameters.js';
-import { trajectory } from './trajectory.js';
-import type { TrajectoryPlan } from './trajectoryPlan.js';
+import { DefinitionError, formatValue, InstanceError, UnsupportedError } from '../../../common/errors.ts';
+import { listed } from '../../../common/suggestions.ts';
+import { countWork, withoutCounting } from '../../../common/work.ts';
+import { keysOfMeasure, previousKey } from '../../../language/ir/formula.ts';
+import { contains, isQuery } from '../../../language/ir/traverse.ts';
+import { sharedArena } from '../../../numerics/arena.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import type { Method } from '../../definitions/method.ts';
+import type { Measurements } from '../../definitions/theorem.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { FIELDS, type Precision } from '../arithmetics.ts';
+import { filled } from '../compile/frame.ts';
+import { BYTES_PER_ROW, expectMemory } from '../memory.ts';
+import { buildSetup } from '../setup/buildSetup.ts';
+import { type Interpretation, interpretField, interpretFloat, interpretMoments } from '../setup/interpret.ts';
+import { requirementsOf } from '../setup/registry.ts';
+import { scopeOf } from '../setup/symbolValues.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { onTrainingSets } from '../setup/training.ts';
+import { expectMoments, guardedMeasures } from './admitMoments.ts';
+import { BatchedRuns } from './batchedRuns.ts';
+import { methodParameters } from './methodParameters.ts';
+import { trajectory } from './trajectory.ts';
+import type { TrajectoryPlan } from './trajectoryPlan.ts';
 
 /** The arithmetic of a run. With `moments`, its rows are exact expectations. */
 export type Mode = Precision | `${Precision} moments`;

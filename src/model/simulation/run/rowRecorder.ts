@@ -1,17 +1,17 @@
 /** Reads the measures of a run at an iterate, and stores their values as rows. */
 
-import { countWork } from '../../../common/work.js';
-import { initialKey, previousKey } from '../../../language/ir/formula.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Measure } from '../../definitions/measure.js';
-import type { Observer } from '../../definitions/methodContext.js';
-import type { Measurements } from '../../definitions/theorem.js';
-import type { RoundingErrors } from '../compare/compare.js';
-import type { Started } from '../compile/method.js';
-import type { Interpretation } from '../setup/interpret.js';
-import { MEASURE_ROUNDING } from '../tolerances.js';
-import { ROW_STATE } from './rowStates.js';
-import type { RowPlan, Trajectory } from './trajectoryPlan.js';
+import { countWork } from '../../../common/work.ts';
+import { initialKey, previousKey } from '../../../language/ir/formula.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Measure } from '../../definitions/measure.ts';
+import type { Observer } from '../../definitions/methodContext.ts';
+import type { Measurements } from '../../definitions/theorem.ts';
+import type { RoundingErrors } from '../compare/compare.ts';
+import type { Started } from '../compile/method.ts';
+import type { Interpretation } from '../setup/interpret.ts';
+import { MEASURE_ROUNDING } from '../tolerances.ts';
+import { ROW_STATE } from './rowStates.ts';
+import type { RowPlan, Trajectory } from './trajectoryPlan.ts';
 
 /** The work of reading a measure. Its arithmetic is counted apart. */
 const MEASURE_WORK = 80;
@@ -23,13 +23,21 @@ export class RowRecorder {
   private initial: Record<string, Scalar> = {};
   private valuesBefore: Measured[] = [];
   private errorsBefore: number[] = [];
+  private readonly plan: RowPlan;
+  private readonly observers: readonly Observer[];
+  private readonly interpretation: Pick<Interpretation, 'A' | 'reveal'>;
+  private readonly method: Pick<Started, 'rowState'>;
 
   constructor(
-    private readonly plan: RowPlan,
-    private readonly observers: readonly Observer[],
-    private readonly interpretation: Pick<Interpretation, 'A' | 'reveal'>,
-    private readonly method: Pick<Started, 'rowState'>,
+    plan: RowPlan,
+    observers: readonly Observer[],
+    interpretation: Pick<Interpretation, 'A' | 'reveal'>,
+    method: Pick<Started, 'rowState'>,
   ) {
+    this.plan = plan;
+    this.observers = observers;
+    this.interpretation = interpretation;
+    this.method = method;
     this.keys = measureKeys(plan.measures);
   }
 

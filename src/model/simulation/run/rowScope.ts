@@ -1,8 +1,8 @@
 /** Joins the values of a row with the constants and parameters of its run, so that formulas can be evaluated. */
 
-import { countWork } from '../../../common/work.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import type { Measurements } from '../../definitions/theorem.js';
+import { countWork } from '../../../common/work.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import type { Measurements } from '../../definitions/theorem.ts';
 
 /** The work of reading one row, and of comparing it. */
 export const ROW_WORK = 40;

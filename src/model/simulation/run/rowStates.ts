@@ -1,9 +1,9 @@
 /** The states of a row in a run of a user's solver, which can stop, diverge, or leave out iterates. */
 
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import type { Claim } from '../../definitions/claim.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import type { Claim } from '../../definitions/claim.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
 
 /** The key under which a row of a solver has one of the following states. */
 export const ROW_STATE = '@state';

@@ -5,23 +5,23 @@
  * from an ensemble of sampled runs.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { getOrCompute } from '../../../common/lazy.js';
-import { workDone } from '../../../common/work.js';
-import { isAffine, previousKey } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { noMoments } from '../../../numerics/moments.js';
-import { type Streams, streamsByRun, watchedStreams } from '../../../numerics/random.js';
-import { isConditional } from '../../definitions/claim.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import type { Precision } from '../arithmetics.js';
-import type { Effort } from '../effort.js';
-import { CERTAIN, enumeratePaths, type PathProbability, type PathStreams } from '../enumerate.js';
-import { buildSetup } from '../setup/buildSetup.js';
-import type { TestCase } from '../setup/testCase.js';
-import type { TheoremUnderTest } from '../setup/theoremUnderTest.js';
-import { checkpoints, Ensemble } from './ensemble.js';
-import { type Observed, type Prepared, prepare } from './prepareRuns.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { getOrCompute } from '../../../common/lazy.ts';
+import { workDone } from '../../../common/work.ts';
+import { isAffine, previousKey } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { noMoments } from '../../../numerics/moments.ts';
+import { type Streams, streamsByRun, watchedStreams } from '../../../numerics/random.ts';
+import { isConditional } from '../../definitions/claim.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import type { Precision } from '../arithmetics.ts';
+import type { Effort } from '../effort.ts';
+import { CERTAIN, enumeratePaths, type PathProbability, type PathStreams } from '../enumerate.ts';
+import { buildSetup } from '../setup/buildSetup.ts';
+import type { TestCase } from '../setup/testCase.ts';
+import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { checkpoints, Ensemble } from './ensemble.ts';
+import { type Observed, type Prepared, prepare } from './prepareRuns.ts';
 
 /**
  * A test case with the names of its scenarios and its origin. It is plain JSON:
@@ -82,14 +82,23 @@ export class TestRunner {
   private readonly randomness = new Map<string, boolean>();
   private readonly identities = new Map<string, Identity>();
   private readonly identityByObject = new WeakMap<TestCase, Identity>();
+  readonly underTest: TheoremUnderTest;
+  readonly seed: number;
+  readonly effort: Effort;
+  /** Is applied to every problem setup before it runs. */
+  private readonly transform?: (setup: ProblemSetup) => ProblemSetup;
 
   constructor(
-    readonly underTest: TheoremUnderTest,
-    readonly seed: number,
-    readonly effort: Effort,
-    /** Is applied to every problem setup before it runs. */
-    private readonly transform?: (setup: ProblemSetup) => ProblemSetup,
-  ) {}
+    underTest: TheoremUnderTest,
+    seed: number,
+    effort: Effort,
+    transform?: (setup: ProblemSetup) => ProblemSetup,
+  ) {
+    this.underTest = underTest;
+    this.seed = seed;
+    this.effort = effort;
+    this.transform = transform;
+  }
 
   /** Returns one run in the given precision. `at` selects the iterations, by default all. */
   direct(testCase: TestCase, run: number, precision: Precision = 'float64', at?: readonly number[]): Observed {

@@ -7,16 +7,16 @@
  *       observe: read each measure at x, and append a row    rowRecorder.ts
  */
 
-import { countWork } from '../../../common/work.js';
-import type { Streams } from '../../../numerics/random.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Observer } from '../../definitions/methodContext.js';
-import type { Problem } from '../../problems/problem.js';
-import type { Started } from '../compile/method.js';
-import type { Interpretation } from '../setup/interpret.js';
-import { RowRecorder } from './rowRecorder.js';
-import { startRun } from './startRun.js';
-import type { Trajectory, TrajectoryPlan } from './trajectoryPlan.js';
+import { countWork } from '../../../common/work.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Observer } from '../../definitions/methodContext.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { Started } from '../compile/method.ts';
+import type { Interpretation } from '../setup/interpret.ts';
+import { RowRecorder } from './rowRecorder.ts';
+import { startRun } from './startRun.ts';
+import type { Trajectory, TrajectoryPlan } from './trajectoryPlan.ts';
 
 /** Lets a measure see an iterate, as an average or a minimum over the iterations must. */
 type IterateCallback = NonNullable<Observer['each']>;

@@ -1,9 +1,9 @@
 /** What one run does, and what it returns. */
 
-import type { Measure } from '../../definitions/measure.js';
-import type { Method } from '../../definitions/method.js';
-import type { Measurements } from '../../definitions/theorem.js';
-import type { RoundingErrors } from '../compare/compare.js';
+import type { Measure } from '../../definitions/measure.ts';
+import type { Method } from '../../definitions/method.ts';
+import type { Measurements } from '../../definitions/theorem.ts';
+import type { RoundingErrors } from '../compare/compare.ts';
 
 /** What the rows hold, and when they end. */
 export interface RowPlan {

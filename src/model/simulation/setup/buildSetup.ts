@@ -22,25 +22,25 @@
  * digits, so that eta = h/L does not carry the rounding error of float64.
  */
 
-import { formatValue, InstanceError, withoutStackTrace } from '../../../common/errors.js';
-import { countWork, withoutCounting } from '../../../common/work.js';
-import { sampledComponent } from '../../../language/ir/build.js';
-import { allStatements, contains, expressionsOf } from '../../../language/ir/traverse.js';
-import type { Theorem } from '../../definitions/theorem.js';
-import { AXES, type Axis, fieldOf, hasFact } from '../../problems/assumption.js';
-import type { Facts } from '../../problems/facts.js';
-import { eachComponent } from '../../problems/functions/noiseFacts.js';
-import { checkHypotheses } from '../../problems/generators.js';
-import { withShape } from '../../problems/oracles/matrixShapes.js';
-import type { Network, Noise, Problem } from '../../problems/problem.js';
-import { type ProblemSetup, UNIFORM_SAMPLING } from '../../problems/problemSetup.js';
-import { fitConstants } from '../freeForm/fitConstants.js';
-import { withStart } from './movedStart.js';
-import { addOffset, allowsOffset } from './offset.js';
-import { allFacts, type Library, requirementsOf, scenarioNamed } from './registry.js';
-import { type ComposedInstance, type NamedInstance, scenarioLabel } from './testCase.js';
-import type { TheoremUnderTest } from './theoremUnderTest.js';
-import { computeHypothesis, hasMonotoneConstants, premisesOf } from './writtenHypotheses.js';
+import { formatValue, InstanceError, withoutStackTrace } from '../../../common/errors.ts';
+import { countWork, withoutCounting } from '../../../common/work.ts';
+import { sampledComponent } from '../../../language/ir/build.ts';
+import { allStatements, contains, expressionsOf } from '../../../language/ir/traverse.ts';
+import type { Theorem } from '../../definitions/theorem.ts';
+import { AXES, type Axis, fieldOf, hasFact } from '../../problems/assumption.ts';
+import type { Facts } from '../../problems/facts.ts';
+import { eachComponent } from '../../problems/functions/noiseFacts.ts';
+import { checkHypotheses } from '../../problems/generators.ts';
+import { withShape } from '../../problems/oracles/matrixShapes.ts';
+import type { Network, Noise, Problem } from '../../problems/problem.ts';
+import { type ProblemSetup, UNIFORM_SAMPLING } from '../../problems/problemSetup.ts';
+import { fitConstants } from '../freeForm/fitConstants.ts';
+import { withStart } from './movedStart.ts';
+import { addOffset, allowsOffset } from './offset.ts';
+import { allFacts, type Library, requirementsOf, scenarioNamed } from './registry.ts';
+import { type ComposedInstance, type NamedInstance, scenarioLabel } from './testCase.ts';
+import type { TheoremUnderTest } from './theoremUnderTest.ts';
+import { computeHypothesis, hasMonotoneConstants, premisesOf } from './writtenHypotheses.ts';
 
 /**
  * The work that is counted for building a problem, and for each of its numbers. Scenarios may cache their data, so they

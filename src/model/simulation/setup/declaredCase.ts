@@ -1,13 +1,13 @@
 /** Turns a test case that a theorem declares with `on(...)` into one that can run. */
 
-import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { DeclaredCase } from '../../definitions/theorem.js';
-import { buildSetup } from './buildSetup.js';
-import { constantsOf } from './symbolValues.js';
-import { composeInstance, type TestCase } from './testCase.js';
-import type { TheoremUnderTest } from './theoremUnderTest.js';
-import { withTrainingParameters } from './training.js';
+import { evaluate, freeSymbols } from '../../../language/ir/formula.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { DeclaredCase } from '../../definitions/theorem.ts';
+import { buildSetup } from './buildSetup.ts';
+import { constantsOf } from './symbolValues.ts';
+import { composeInstance, type TestCase } from './testCase.ts';
+import type { TheoremUnderTest } from './theoremUnderTest.ts';
+import { withTrainingParameters } from './training.ts';
 
 export function resolveDeclaredCase(underTest: TheoremUnderTest, given: DeclaredCase): TestCase {
   const declaredCase = underTest.theorem.training ? withTrainingParameters(underTest.theorem, given) : given;

@@ -6,29 +6,29 @@
  * WebAssembly memory that holds float64 vectors.
  */
 
-import { UnsupportedError, withoutStackTrace } from '../../../common/errors.js';
-import { countWork } from '../../../common/work.js';
-import type { Arena } from '../../../numerics/arena.js';
-import { Moments } from '../../../numerics/moments.js';
-import type { Streams } from '../../../numerics/random.js';
-import { fieldSpace } from '../../../numerics/spaces/field.js';
+import { UnsupportedError, withoutStackTrace } from '../../../common/errors.ts';
+import { countWork } from '../../../common/work.ts';
+import type { Arena } from '../../../numerics/arena.ts';
+import { Moments } from '../../../numerics/moments.ts';
+import type { Streams } from '../../../numerics/random.ts';
+import { fieldSpace } from '../../../numerics/spaces/field.ts';
 import {
   floatField,
   floatSpace,
   floatsOf,
   floatVectorFrom,
   withCommonLayout,
-} from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar, Space, Vector } from '../../../numerics/spaces/space.js';
-import type { Method } from '../../definitions/method.js';
-import type { Training } from '../../definitions/methodContext.js';
-import { addNoise } from '../../problems/addNoise.js';
-import { StackedRidges } from '../../problems/functions/stackedRidges.js';
-import { type Oracle, oracleOf } from '../../problems/oracle.js';
-import type { Components, ConcreteProblem, Evaluated, Sampler } from '../../problems/oracleDefinition.js';
-import { type FloatFunction, type Noise, type Objective, type Problem, partOfProblem } from '../../problems/problem.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { momentStreams } from './momentStreams.js';
+} from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar, Space, Vector } from '../../../numerics/spaces/space.ts';
+import type { Method } from '../../definitions/method.ts';
+import type { Training } from '../../definitions/methodContext.ts';
+import { addNoise } from '../../problems/addNoise.ts';
+import { StackedRidges } from '../../problems/functions/stackedRidges.ts';
+import { type Oracle, oracleOf } from '../../problems/oracle.ts';
+import type { Components, ConcreteProblem, Evaluated, Sampler } from '../../problems/oracleDefinition.ts';
+import { type FloatFunction, type Noise, type Objective, type Problem, partOfProblem } from '../../problems/problem.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { momentStreams } from './momentStreams.ts';
 
 /** A problem setup on which a method can run. */
 export interface Interpretation {
@@ -54,8 +54,10 @@ function unsupported(reason: string): never {
 
 class ComponentList implements Components {
   readonly count: number;
+  private readonly functions: readonly Evaluated[];
 
-  constructor(private readonly functions: readonly Evaluated[]) {
+  constructor(functions: readonly Evaluated[]) {
+    this.functions = functions;
     this.count = functions.length;
   }
 

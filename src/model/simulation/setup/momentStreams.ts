@@ -8,13 +8,13 @@
  * of mean 0 and variance 1. The next iteration again has two branches, where an enumeration has four paths.
  */
 
-import { countWork } from '../../../common/work.js';
-import { type Moments, noMoments } from '../../../numerics/moments.js';
-import type { Law, Stream, Streams } from '../../../numerics/random.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import type { Method } from '../../definitions/method.js';
-import { isCompiled } from '../compile/method.js';
-import { enumeratePaths, pathWeight } from '../enumerate.js';
+import { countWork } from '../../../common/work.ts';
+import { type Moments, noMoments } from '../../../numerics/moments.ts';
+import type { Law, Stream, Streams } from '../../../numerics/random.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import type { Method } from '../../definitions/method.ts';
+import { isCompiled } from '../compile/method.ts';
+import { enumeratePaths, pathWeight } from '../enumerate.ts';
 
 /** The largest number of outcomes of one iteration. */
 const MAX_BRANCHES = 32;

@@ -1,12 +1,12 @@
 /** Builds a problem whose initial point is not that of its scenario. */
 
-import { formatValue, InstanceError } from '../../../common/errors.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Scalar } from '../../../numerics/spaces/space.js';
-import { restrictsStart } from '../../problems/assumption.js';
-import type { Problem } from '../../problems/problem.js';
-import type { Library } from './registry.js';
+import { formatValue, InstanceError } from '../../../common/errors.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Scalar } from '../../../numerics/spaces/space.ts';
+import { restrictsStart } from '../../problems/assumption.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { Library } from './registry.ts';
 
 /**
  * Returns the problem from another initial point, with those of its properties that are not about that point.

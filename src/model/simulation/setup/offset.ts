@@ -12,15 +12,15 @@
  *     f(x)^2, or f(x) >= 0     none: the change is not a multiple of c
  */
 
-import type { Expr } from '../../../language/ir/nodes.js';
-import { isApply, isQuery } from '../../../language/ir/traverse.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { hash } from '../../../numerics/random.js';
-import type { Theorem } from '../../definitions/theorem.js';
-import type { Assumption } from '../../problems/assumption.js';
-import type { Problem } from '../../problems/problem.js';
-import { problemWithOffset } from '../../problems/transformedProblem.js';
-import { allFacts, type Library, requirementsOf } from './registry.js';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { isApply, isQuery } from '../../../language/ir/traverse.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { hash } from '../../../numerics/random.ts';
+import type { Theorem } from '../../definitions/theorem.ts';
+import type { Assumption } from '../../problems/assumption.ts';
+import type { Problem } from '../../problems/problem.ts';
+import { problemWithOffset } from '../../problems/transformedProblem.ts';
+import { allFacts, type Library, requirementsOf } from './registry.ts';
 
 type Subject = { readonly id: string; readonly theorem: Theorem; readonly library: Library };
 

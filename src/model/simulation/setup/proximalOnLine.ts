@@ -5,8 +5,8 @@
  * The step solves u - x + step*g(u) = 0. The left side increases with u, so the root lies between x and x - step*g(x).
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
 
 /**
  * Returns argmin_u f(u) + (u - x)^2/(2*step), to the precision of the arithmetic.

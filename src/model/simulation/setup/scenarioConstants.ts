@@ -1,10 +1,10 @@
 /** Computes the numbers that the rows of `knownBounds.ts` take from a problem itself, and not from a property. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { matrixShapeOf } from '../../problems/oracles/matrixShapes.js';
-import type { Problem } from '../../problems/problem.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { matrixShapeOf } from '../../problems/oracles/matrixShapes.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
 
 type Values = Record<string, number>;
 

@@ -6,20 +6,20 @@
  * (iterations) and draws of the noise.
  */
 
-import { UnsupportedError } from '../../../common/errors.js';
-import { sharedArena } from '../../../numerics/arena.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Stream } from '../../../numerics/random.js';
-import { floatsOf } from '../../../numerics/spaces/float64.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { AssumedCondition } from '../../problems/assumption.js';
-import { withTarget } from '../../problems/conditions/targets.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { CompiledCondition, DRAWS_SLOT } from '../compile/condition.js';
-import { COUNT_SLOT, frameOf, type RunFrame } from '../compile/frame.js';
-import { SCENARIO_ACCURACY } from '../tolerances.js';
-import { type Interpretation, interpretFloat } from './interpret.js';
-import { TestPoints } from './spotCheckPoints.js';
+import { UnsupportedError } from '../../../common/errors.ts';
+import { sharedArena } from '../../../numerics/arena.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import { floatsOf } from '../../../numerics/spaces/float64.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { AssumedCondition } from '../../problems/assumption.ts';
+import { withTarget } from '../../problems/conditions/targets.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { CompiledCondition, DRAWS_SLOT } from '../compile/condition.ts';
+import { COUNT_SLOT, frameOf, type RunFrame } from '../compile/frame.ts';
+import { SCENARIO_ACCURACY } from '../tolerances.ts';
+import { type Interpretation, interpretFloat } from './interpret.ts';
+import { TestPoints } from './spotCheckPoints.ts';
 
 /** The number of points to try, by the number of point variables in the condition. */
 const POINTS = [0, 60, 12, 6];
@@ -81,15 +81,21 @@ class ConditionSearch {
   private readonly isExact: boolean;
   private readonly samples: TestPoints;
   private points: readonly Vector[] = [];
+  private readonly code: CompiledCondition;
+  private readonly interpretation: Interpretation;
+  private readonly stream: Stream;
 
   constructor(
-    private readonly code: CompiledCondition,
+    code: CompiledCondition,
     constants: Readonly<Record<string, number>>,
     { problem, noise }: ProblemSetup,
-    private readonly interpretation: Interpretation,
-    private readonly stream: Stream,
+    interpretation: Interpretation,
+    stream: Stream,
     target: string,
   ) {
+    this.code = code;
+    this.interpretation = interpretation;
+    this.stream = stream;
     const { layout: room, minimizerSlot: star, quantifiers } = code;
     const { space, vectorFrom, oracle } = interpretation;
     this.isRandom = room.streams.length > 0;

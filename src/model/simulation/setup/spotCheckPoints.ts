@@ -1,13 +1,13 @@
 /** Samples the points at which a condition is tested, and caches the oracle's answers there. */
 
-import { maxOf } from '../../../common/arrays.js';
-import { pow } from '../../../numerics/pow.js';
-import type { Stream } from '../../../numerics/random.js';
-import type { Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Oracle } from '../../problems/oracle.js';
-import type { OperatorName, Problem } from '../../problems/problem.js';
-import { samplePoints } from '../../problems/samplePoints.js';
-import type { Interpretation } from './interpret.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { pow } from '../../../numerics/pow.ts';
+import type { Stream } from '../../../numerics/random.ts';
+import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Oracle } from '../../problems/oracle.ts';
+import type { OperatorName, Problem } from '../../problems/problem.ts';
+import { samplePoints } from '../../problems/samplePoints.ts';
+import type { Interpretation } from './interpret.ts';
 
 /** The cached answers at one point. */
 interface Answers {
@@ -24,18 +24,29 @@ const CLOSE_PAIRS = 6;
 /** Random points of a problem, with an oracle that caches its answers at them. */
 export class TestPoints {
   private readonly answers = new Map<Vector, Answers>();
+  private readonly problem: Problem;
+  private readonly interpretation: Interpretation;
+  private readonly stream: Stream;
+  private readonly isInSet: boolean;
+  private readonly operatorName: string;
 
   /**
    * @param isInSet - Whether to use feasible points only.
    * @param operatorName - The operator that the condition is about, if any.
    */
   constructor(
-    private readonly problem: Problem,
-    private readonly interpretation: Interpretation,
-    private readonly stream: Stream,
-    private readonly isInSet: boolean,
-    private readonly operatorName: string,
-  ) {}
+    problem: Problem,
+    interpretation: Interpretation,
+    stream: Stream,
+    isInSet: boolean,
+    operatorName: string,
+  ) {
+    this.problem = problem;
+    this.interpretation = interpretation;
+    this.stream = stream;
+    this.isInSet = isInSet;
+    this.operatorName = operatorName;
+  }
 
   /** Samples new points, and clears the cache. */
   draw(count: number, isPaired: boolean): Vector[] {

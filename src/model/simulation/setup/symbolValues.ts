@@ -1,22 +1,22 @@
 /** Computes the value of each symbol of a theorem in a test case: the constants of the problem, and the parameters. */
 
-import { formatValue, InstanceError, UnsupportedError } from '../../../common/errors.js';
-import { withoutCounting } from '../../../common/work.js';
-import { compile } from '../../../language/ir/formula.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { floatField } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../numerics/spaces/space.js';
-import type { ParameterRule, Theorem } from '../../definitions/theorem.js';
-import { AXES, fieldOf, isCondition, type Requirement } from '../../problems/assumption.js';
-import { matrixShapeOf, SHAPE_SYMBOLS } from '../../problems/oracles/matrixShapes.js';
-import type { Problem } from '../../problems/problem.js';
-import type { Objective } from '../../problems/problemData.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { buildSetup, factsOf } from './buildSetup.js';
-import { requirementsOf } from './registry.js';
-import type { ComposedInstance, TestCase } from './testCase.js';
-import type { TheoremUnderTest } from './theoremUnderTest.js';
-import { hasMonotoneConstants } from './writtenHypotheses.js';
+import { formatValue, InstanceError, UnsupportedError } from '../../../common/errors.ts';
+import { withoutCounting } from '../../../common/work.ts';
+import { compile } from '../../../language/ir/formula.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { floatField } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
+import type { ParameterRule, Theorem } from '../../definitions/theorem.ts';
+import { AXES, fieldOf, isCondition, type Requirement } from '../../problems/assumption.ts';
+import { matrixShapeOf, SHAPE_SYMBOLS } from '../../problems/oracles/matrixShapes.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { Objective } from '../../problems/problemData.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { buildSetup, factsOf } from './buildSetup.ts';
+import { requirementsOf } from './registry.ts';
+import type { ComposedInstance, TestCase } from './testCase.ts';
+import type { TheoremUnderTest } from './theoremUnderTest.ts';
+import { hasMonotoneConstants } from './writtenHypotheses.ts';
 
 /**
  * Returns the values of all constants by symbol: those of the assumptions and scenarios, and D, Delta, kappa, n and d.

@@ -1,8 +1,8 @@
 /** Defines a test case: the instances of a problem's parts, and the values of the parameters. It is plain JSON. */
 
-import type { DeclaredCase } from '../../definitions/theorem.js';
-import { AXES, type Axis } from '../../problems/assumption.js';
-import { type Library, nameOf } from './registry.js';
+import type { DeclaredCase } from '../../definitions/theorem.ts';
+import { AXES, type Axis } from '../../problems/assumption.ts';
+import { type Library, nameOf } from './registry.ts';
 
 /**
  * An instance as plain JSON: the data of a scenario for each axis, the theorem's own data, and changed constants.

@@ -1,11 +1,11 @@
 /** A theorem together with the library on whose scenarios it is tested, and the formulas that it contains. */
 
-import { append } from '../../../common/arrays.js';
-import { freeSymbols, keysOfMeasure } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import type { Claim } from '../../definitions/claim.js';
-import type { ParameterRule, Theorem } from '../../definitions/theorem.js';
-import { type Library, libraryFor } from './registry.js';
+import { append } from '../../../common/arrays.ts';
+import { freeSymbols, keysOfMeasure } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import type { Claim } from '../../definitions/claim.ts';
+import type { ParameterRule, Theorem } from '../../definitions/theorem.ts';
+import { type Library, libraryFor } from './registry.ts';
 
 /** A theorem under test, with its id and its library. */
 export interface TheoremUnderTest {

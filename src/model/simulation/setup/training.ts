@@ -5,22 +5,22 @@
  * with m examples each. It reaches them only through its oracle, so every kind of method runs unchanged.
  */
 
-import { InstanceError, UnsupportedError, withoutStackTrace } from '../../../common/errors.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { allStatements, contains, expressionsOf, isQuery } from '../../../language/ir/traverse.js';
-import { plainKernels } from '../../../numerics/kernels.js';
-import { type Streams, shuffled } from '../../../numerics/random.js';
-import { floatField, floatsOf } from '../../../numerics/spaces/float64.js';
-import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.js';
-import type { Method } from '../../definitions/method.js';
-import type { Training, TrainingSet } from '../../definitions/methodContext.js';
-import type { DeclaredCase, Theorem, TheoremStatement } from '../../definitions/theorem.js';
-import { oracleOf } from '../../problems/oracle.js';
-import type { ConcreteProblem } from '../../problems/oracleDefinition.js';
-import { type Problem, partOfProblem } from '../../problems/problem.js';
-import { UNIFORM_SAMPLING } from '../../problems/problemSetup.js';
-import type { Interpretation } from './interpret.js';
-import { proximalOnLine } from './proximalOnLine.js';
+import { InstanceError, UnsupportedError, withoutStackTrace } from '../../../common/errors.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { allStatements, contains, expressionsOf, isQuery } from '../../../language/ir/traverse.ts';
+import { plainKernels } from '../../../numerics/kernels.ts';
+import { type Streams, shuffled } from '../../../numerics/random.ts';
+import { floatField, floatsOf } from '../../../numerics/spaces/float64.ts';
+import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
+import type { Method } from '../../definitions/method.ts';
+import type { Training, TrainingSet } from '../../definitions/methodContext.ts';
+import type { DeclaredCase, Theorem, TheoremStatement } from '../../definitions/theorem.ts';
+import { oracleOf } from '../../problems/oracle.ts';
+import type { ConcreteProblem } from '../../problems/oracleDefinition.ts';
+import { type Problem, partOfProblem } from '../../problems/problem.ts';
+import { UNIFORM_SAMPLING } from '../../problems/problemSetup.ts';
+import type { Interpretation } from './interpret.ts';
+import { proximalOnLine } from './proximalOnLine.ts';
 
 /** The parameter that selects the pair of neighboring training sets. */
 export const REPLACED = 'replacedPosition';
@@ -88,8 +88,11 @@ function unsupported(reason: string): never {
 /** Draws each example when it is first read. Those that are never read add no sample paths, and no variance. */
 class LazySet implements TrainingSet {
   readonly read = new Map<number, number>();
+  readonly peek: (position: number) => number;
 
-  constructor(readonly peek: (position: number) => number) {}
+  constructor(peek: (position: number) => number) {
+    this.peek = peek;
+  }
 
   at(position: number): number {
     let example = this.read.get(position);

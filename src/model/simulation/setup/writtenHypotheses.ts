@@ -9,27 +9,27 @@
  * `A <= r_1*B_1 + r_2*B_2 + ...`. The constants in the coefficients are then chosen so that c_j >= c*r_j.
  */
 
-import { memoizeByText } from '../../../common/lazy.js';
-import { evaluate, freeSymbols } from '../../../language/ir/formula.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { contains, isApply, isScalar, references } from '../../../language/ir/traverse.js';
-import { pow } from '../../../numerics/pow.js';
-import { stream } from '../../../numerics/random.js';
-import { conditionAssumption, isCondition, type Requirement, requirement } from '../../problems/assumption.js';
+import { memoizeByText } from '../../../common/lazy.ts';
+import { evaluate, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { contains, isApply, isScalar, references } from '../../../language/ir/traverse.ts';
+import { pow } from '../../../numerics/pow.ts';
+import { stream } from '../../../numerics/random.ts';
+import { conditionAssumption, isCondition, type Requirement, requirement } from '../../problems/assumption.ts';
 import {
   type Certificate,
   certificatesOf,
   coordinateCertificates,
   impliesConvexity,
   type KnownValues,
-} from '../../problems/conditions/certificates.js';
-import type { BoundDirection } from '../../problems/conditions/constants.js';
-import type { SizeBound } from '../../problems/conditions/sizeBounds.js';
-import type { Facts } from '../../problems/facts.js';
-import type { Problem } from '../../problems/problem.js';
-import type { ProblemSetup } from '../../problems/problemSetup.js';
-import { CERTIFIED_MARGIN } from '../tolerances.js';
-import { scenarioConstants } from './scenarioConstants.js';
+} from '../../problems/conditions/certificates.ts';
+import type { BoundDirection } from '../../problems/conditions/constants.ts';
+import type { SizeBound } from '../../problems/conditions/sizeBounds.ts';
+import type { Facts } from '../../problems/facts.ts';
+import type { Problem } from '../../problems/problem.ts';
+import type { ProblemSetup } from '../../problems/problemSetup.ts';
+import { CERTIFIED_MARGIN } from '../tolerances.ts';
+import { scenarioConstants } from './scenarioConstants.ts';
 
 type Values = Record<string, number>;
 

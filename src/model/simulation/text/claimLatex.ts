@@ -1,24 +1,26 @@
 /** Typesets the claims and symbols of a theorem in the user's notation, with the measures written out. */
 
-import { FormulaError } from '../../../common/errors.js';
-import { ownValue } from '../../../common/records.js';
-import { COUNTER } from '../../../language/ir/build.js';
-import { unfold } from '../../../language/ir/formula.js';
-import type { Expr, Reference, Variable } from '../../../language/ir/nodes.js';
-import { withoutRegularizer } from '../../../language/ir/rewrites.js';
-import { rewrite, substitute, timeOf } from '../../../language/ir/traverse.js';
-import { claimExpression } from '../../../language/print/claim.js';
-import { LatexPrinter } from '../../../language/print/latex.js';
-import { nameLatex, relationSign, standardLatex } from '../../../language/print/latexLayout.js';
-import { type Claim, checkedForm } from '../../definitions/claim.js';
-import type { Theorem } from '../../definitions/theorem.js';
-import { hasFact } from '../../problems/assumption.js';
-import { variableFor } from './describe.js';
+import { FormulaError } from '../../../common/errors.ts';
+import { ownValue } from '../../../common/records.ts';
+import { COUNTER } from '../../../language/ir/build.ts';
+import { unfold } from '../../../language/ir/formula.ts';
+import type { Expr, Reference, Variable } from '../../../language/ir/nodes.ts';
+import { withoutRegularizer } from '../../../language/ir/rewrites.ts';
+import { rewrite, substitute, timeOf } from '../../../language/ir/traverse.ts';
+import { claimExpression } from '../../../language/print/claim.ts';
+import { LatexPrinter } from '../../../language/print/latex.ts';
+import { nameLatex, relationSign, standardLatex } from '../../../language/print/latexLayout.ts';
+import { type Claim, checkedForm } from '../../definitions/claim.ts';
+import type { Theorem } from '../../definitions/theorem.ts';
+import { hasFact } from '../../problems/assumption.ts';
+import { variableFor } from './describe.ts';
 
 export class Typesetter {
   readonly printer: LatexPrinter;
+  private readonly theorem: Theorem;
 
-  constructor(private readonly theorem: Theorem) {
+  constructor(theorem: Theorem) {
+    this.theorem = theorem;
     this.printer = new LatexPrinter({ notation: theorem.notation, spelling: (of) => declaredLatex(theorem, of) });
   }
 

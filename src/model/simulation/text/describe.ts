@@ -5,22 +5,22 @@
  * auxiliary parameter is one that was generated for a hypothesis such as `|x_0 - x*| <= R`.
  */
 
-import { COUNTER } from '../../../language/ir/build.js';
-import { evaluate, freeSymbols, leavesOf, operation, symbolic, valueKey } from '../../../language/ir/formula.js';
-import type { Expr, Notation, Reference } from '../../../language/ir/nodes.js';
-import { symbolFor } from '../../../language/ir/symbols.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { startConstantText } from '../../../language/print/notation.js';
-import type { Claim, Quantifier } from '../../definitions/claim.js';
-import { printRule } from '../../definitions/parameterRules.js';
+import { COUNTER } from '../../../language/ir/build.ts';
+import { evaluate, freeSymbols, leavesOf, operation, symbolic, valueKey } from '../../../language/ir/formula.ts';
+import type { Expr, Notation, Reference } from '../../../language/ir/nodes.ts';
+import { symbolFor } from '../../../language/ir/symbols.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { startConstantText } from '../../../language/print/notation.ts';
+import type { Claim, Quantifier } from '../../definitions/claim.ts';
+import { printRule } from '../../definitions/parameterRules.ts';
 import type {
   Change,
   ParameterRule,
   Theorem,
   TheoremPresentation,
   TheoremStatement,
-} from '../../definitions/theorem.js';
-import { isOfFamily } from '../setup/hypotheses.js';
+} from '../../definitions/theorem.ts';
+import { isOfFamily } from '../setup/hypotheses.ts';
 
 /** Returns a claim without its condition, such as 'gap <= L*D^2/(4*k*h + 2)'. */
 export function claimText({ left, is, right, notation }: Pick<Claim, 'left' | 'is' | 'right' | 'notation'>): string {

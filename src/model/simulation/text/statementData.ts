@@ -4,11 +4,11 @@
  * A tight case is a test case that attains a bound.
  */
 
-import { DEFAULT_NOTATION } from '../../../language/check/prelude.js';
-import type { Expr } from '../../../language/ir/nodes.js';
-import { formulaText } from '../../../language/print/formula.js';
-import { statementTexts } from '../../../language/print/statement.js';
-import { applyChange } from '../../definitions/applyChange.js';
+import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import type { Expr } from '../../../language/ir/nodes.ts';
+import { formulaText } from '../../../language/print/formula.ts';
+import { statementTexts } from '../../../language/print/statement.ts';
+import { applyChange } from '../../definitions/applyChange.ts';
 import {
   type AsymptoticClaim,
   type Claim,
@@ -16,18 +16,18 @@ import {
   type Quantifier,
   type Relation,
   type WorstCaseClaim,
-} from '../../definitions/claim.js';
-import { type Citation, citation } from '../../definitions/reference.js';
-import { type Standing, standingOf } from '../../definitions/standing.js';
-import type { DeclaredCase, Theorem } from '../../definitions/theorem.js';
-import { isCondition, textsOf } from '../../problems/assumption.js';
-import { statedAssumption } from '../../problems/statedAssumption.js';
-import { resolveDeclaredCase } from '../setup/declaredCase.js';
-import { describeParameter, hypothesesOf } from '../setup/hypotheses.js';
-import { candidates, type Library, requirementsOf } from '../setup/registry.js';
-import type { ComposedInstance } from '../setup/testCase.js';
-import { type TheoremUnderTest, theoremUnderTest } from '../setup/theoremUnderTest.js';
-import { Typesetter } from './claimLatex.js';
+} from '../../definitions/claim.ts';
+import { type Citation, citation } from '../../definitions/reference.ts';
+import { type Standing, standingOf } from '../../definitions/standing.ts';
+import type { DeclaredCase, Theorem } from '../../definitions/theorem.ts';
+import { isCondition, textsOf } from '../../problems/assumption.ts';
+import { statedAssumption } from '../../problems/statedAssumption.ts';
+import { resolveDeclaredCase } from '../setup/declaredCase.ts';
+import { describeParameter, hypothesesOf } from '../setup/hypotheses.ts';
+import { candidates, type Library, requirementsOf } from '../setup/registry.ts';
+import type { ComposedInstance } from '../setup/testCase.ts';
+import { type TheoremUnderTest, theoremUnderTest } from '../setup/theoremUnderTest.ts';
+import { Typesetter } from './claimLatex.ts';
 import {
   claimText,
   hasFalseClaim,
@@ -36,7 +36,7 @@ import {
   parameterText,
   symbolText,
   variableFor,
-} from './describe.js';
+} from './describe.ts';
 
 /** The statement of a theorem as plain data. */
 export interface Statement {

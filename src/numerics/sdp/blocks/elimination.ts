@@ -1,7 +1,7 @@
 /** Sparse Gaussian elimination in rational arithmetic. */
 
-import { minOf } from '../../../common/arrays.js';
-import { isZero, minus, negated, over, plus, type Rational, times, ZERO } from '../../exact/rational.js';
+import { minOf } from '../../../common/arrays.ts';
+import { isZero, minus, negated, over, plus, type Rational, times, ZERO } from '../../exact/rational.ts';
 
 export type ExactRow = Map<number, Rational>;
 

@@ -7,12 +7,12 @@
  * @see Borwein and Wolkowicz (1981); Peyrl and Parrilo (2008).
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { indefiniteRow } from '../../exact/ldl.js';
-import * as Q from '../../exact/rational.js';
-import { pow } from '../../pow.js';
-import { backSubstitute, type ExactRow, triangularize } from './elimination.js';
-import { type Kernel, rationalKernel } from './kernel.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { indefiniteRow } from '../../exact/ldl.ts';
+import * as Q from '../../exact/rational.ts';
+import { pow } from '../../pow.ts';
+import { backSubstitute, type ExactRow, triangularize } from './elimination.ts';
+import { type Kernel, rationalKernel } from './kernel.ts';
 import {
   lowerTriangle,
   type MarginProblem,
@@ -20,7 +20,7 @@ import {
   maximizeMargin,
   type SparseColumn,
   type Tick,
-} from './margin.js';
+} from './margin.ts';
 
 /** The coefficients of one unknown, by the index of the equation. The vectors of a basis have the same sparse form. */
 export type Column = ReadonlyMap<number, Q.Rational>;
@@ -49,12 +49,11 @@ export class Block {
   columns: Column[][] = [];
   /** The lower triangle of X in the solution. */
   solution: Q.Rational[][] = [];
+  private readonly entry: (p: number, q: number) => Column;
 
   /** @param entry - Returns the coefficients in the equations of the entry (p, q) of the symmetric matrix. */
-  constructor(
-    order: number,
-    private readonly entry: (p: number, q: number) => Column,
-  ) {
+  constructor(order: number, entry: (p: number, q: number) => Column) {
+    this.entry = entry;
     this.rebase(Array.from({ length: order }, (_, i) => new Map([[i, Q.ONE]])));
   }
 
@@ -121,8 +120,11 @@ export class ConeProblem {
   /** The first entry of each block in the last floating-point solution. */
   private scalars = new Map<Block, number>();
   private readonly floats = new WeakMap<Column, SparseColumn>();
+  private readonly tick: Tick;
 
-  constructor(private readonly tick: Tick) {}
+  constructor(tick: Tick) {
+    this.tick = tick;
+  }
 
   addBlock(order: number, entry: (p: number, q: number) => Column): Block {
     return this.blocks[this.blocks.push(new Block(order, entry)) - 1];

@@ -1,8 +1,8 @@
 /** Recognizes the rational subspace on which all solutions of a semidefinite block vanish. */
 
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
-import { maxOf } from '../../../common/arrays.js';
-import { type Rational, ratio } from '../../exact/rational.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { type Rational, ratio } from '../../exact/rational.ts';
 
 /** A subspace in reduced echelon form: row i has a 1 in the column `pivots[i]`. */
 export interface Kernel {

@@ -6,8 +6,8 @@
  * coefficients of one unknown, by the index of the equation.
  */
 
-import { maxOf } from '../../../common/arrays.js';
-import { cholesky, dot, inverse, plus, product, solveFactored } from './dense.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { cholesky, dot, inverse, plus, product, solveFactored } from './dense.ts';
 
 export type SparseColumn = ReadonlyMap<number, number>;
 

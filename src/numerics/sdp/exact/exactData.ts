@@ -1,10 +1,10 @@
 /** Converts the float64 coefficients of an SDP to rationals. */
 
-import { exactly, over, type Rational, ratio, times } from '../../exact/rational.js';
-import { fractionOf } from '../../exact/scaledFraction.js';
-import { pow } from '../../pow.js';
-import { type LinearForm, type Sdp, unitOf } from '../sdp.js';
-import type { ExactForm, ExactProgram } from './exactProgram.js';
+import { exactly, over, type Rational, ratio, times } from '../../exact/rational.ts';
+import { fractionOf } from '../../exact/scaledFraction.ts';
+import { pow } from '../../pow.ts';
+import { type LinearForm, type Sdp, unitOf } from '../sdp.ts';
+import type { ExactForm, ExactProgram } from './exactProgram.ts';
 
 /** Replaces each coefficient by the simple fraction that rounds to it, or else by its exact float64 value. */
 export const exactProgram = (sdp: Sdp): ExactProgram => programWith(sdp, intendedValue);

@@ -1,6 +1,6 @@
 /** Semidefinite programs with rational coefficients. */
 
-import type { Rational } from '../../exact/rational.js';
+import type { Rational } from '../../exact/rational.ts';
 
 /** A linear form as in `LinearForm`, with exact coefficients. */
 export interface ExactForm {

@@ -1,9 +1,9 @@
 /** Exact facial reduction of the dual SDP, which must precede the rounding of a dual point to rationals. */
 
-import { append } from '../../../common/arrays.js';
-import { isZero, minus, over, type Rational, times, ZERO } from '../../exact/rational.js';
-import type { ExactProgram } from './exactProgram.js';
-import { along, applied, recessions, type SparseVector } from './recessions.js';
+import { append } from '../../../common/arrays.ts';
+import { isZero, minus, over, type Rational, times, ZERO } from '../../exact/rational.ts';
+import type { ExactProgram } from './exactProgram.ts';
+import { along, applied, recessions, type SparseVector } from './recessions.ts';
 
 /** sum over k of coefficient_k lambda_k = right */
 export interface Equation {

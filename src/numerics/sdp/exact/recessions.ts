@@ -1,9 +1,9 @@
 /** Finds recession directions of rank one of an SDP. */
 
-import { compared, exactly, isZero, plus, type Rational, ratio, times, toNumber, ZERO } from '../../exact/rational.js';
-import { findFaces } from '../faces.js';
-import { range, toRow } from '../row.js';
-import type { ExactForm, ExactProgram } from './exactProgram.js';
+import { compared, exactly, isZero, plus, type Rational, ratio, times, toNumber, ZERO } from '../../exact/rational.ts';
+import { findFaces } from '../faces.ts';
+import { range, toRow } from '../row.ts';
+import type { ExactForm, ExactProgram } from './exactProgram.ts';
 
 /** The nonzero entries of a vector, by index. */
 export type SparseVector = ReadonlyMap<number, Rational>;

@@ -1,7 +1,7 @@
 /** Corrects rounded multipliers so that the dual equations hold exactly. */
 
-import { isZero, minus, over, type Rational, times, ZERO } from '../../exact/rational.js';
-import type { Equation } from './facialReduction.js';
+import { isZero, minus, over, type Rational, times, ZERO } from '../../exact/rational.ts';
+import type { Equation } from './facialReduction.ts';
 
 type Sparse = Map<number, Rational>;
 

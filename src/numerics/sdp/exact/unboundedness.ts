@@ -1,7 +1,7 @@
 /** Verifies in exact arithmetic that an SDP has an improving ray. */
 
-import { maxOf } from '../../../common/arrays.js';
-import { indefiniteRow } from '../../exact/ldl.js';
+import { maxOf } from '../../../common/arrays.ts';
+import { indefiniteRow } from '../../exact/ldl.ts';
 import {
   commonDenominator,
   compared,
@@ -13,12 +13,12 @@ import {
   toNumber,
   wholeTimes,
   ZERO,
-} from '../../exact/rational.js';
-import type { Sdp } from '../sdp.js';
-import { programAsGiven } from './exactData.js';
-import type { ExactForm, ExactProgram } from './exactProgram.js';
-import type { Equation } from './facialReduction.js';
-import { restored } from './restoreFeasibility.js';
+} from '../../exact/rational.ts';
+import type { Sdp } from '../sdp.ts';
+import { programAsGiven } from './exactData.ts';
+import type { ExactForm, ExactProgram } from './exactProgram.ts';
+import type { Equation } from './facialReduction.ts';
+import { restored } from './restoreFeasibility.ts';
 
 /** A direction of G and the free scalars: the upper triangle of G by i * order + j, then the scalars. */
 type Direction = readonly Rational[];

@@ -1,13 +1,13 @@
 /** The page on which a user states a theorem, which is then checked, or completed where it has a `?`. */
 
 import { useEffect, useState } from 'preact/hooks';
-import { FIELDS, type TheoremForm } from '../../session/askProtocol.js';
-import { useReading } from '../engine.js';
-import { type Query, remember } from '../route.js';
-import { Statement } from '../theorem/Statement.js';
-import { DESCENT, QUESTIONS, STATEMENTS } from './examples.js';
-import { ErrorMessage, Form } from './Form.js';
-import { Run } from './Run.js';
+import { FIELDS, type TheoremForm } from '../../session/askProtocol.ts';
+import { useReading } from '../engine.ts';
+import { type Query, remember } from '../route.ts';
+import { Statement } from '../theorem/Statement.tsx';
+import { DESCENT, QUESTIONS, STATEMENTS } from './examples.ts';
+import { ErrorMessage, Form } from './Form.tsx';
+import { Run } from './Run.tsx';
 
 export function AskPage({ query }: { readonly query: Query }) {
   const [form, setForm] = useState(() => formOf(query));

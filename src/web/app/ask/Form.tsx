@@ -1,8 +1,8 @@
 /** The four fields of a theorem, with an error below the field that it is about. */
 
 import { useRef } from 'preact/hooks';
-import { describeSuggestion } from '../../../common/edits.js';
-import { FIELDS, type Field, type FormError, type TheoremForm } from '../../session/askProtocol.js';
+import { describeSuggestion } from '../../../common/edits.ts';
+import { FIELDS, type Field, type FormError, type TheoremForm } from '../../session/askProtocol.ts';
 
 const LABELS: Readonly<Record<Field, readonly [label: string, help: string]>> = {
   assumes: ['Assumptions', 'one on each line'],

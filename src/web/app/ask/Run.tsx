@@ -1,11 +1,11 @@
 /** Checks a theorem or infers its `?`, and shows the progress and the result. */
 
-import type { Checked, QueryStatement, TheoremForm } from '../../session/askProtocol.js';
-import { CopyButton } from '../CopyButton.js';
-import { useRun } from '../engine.js';
-import { linkHere } from '../route.js';
-import { ErrorMessage } from './Form.js';
-import { Inferred } from './Solved.js';
+import type { Checked, QueryStatement, TheoremForm } from '../../session/askProtocol.ts';
+import { CopyButton } from '../CopyButton.tsx';
+import { useRun } from '../engine.ts';
+import { linkHere } from '../route.ts';
+import { ErrorMessage } from './Form.tsx';
+import { Inferred } from './Solved.tsx';
 
 const ACTIVITIES = { check: 'Checking', answer: 'Computing worst cases', proof: 'Searching for a proof' };
 

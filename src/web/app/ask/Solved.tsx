@@ -2,13 +2,13 @@
  * Displays the answer to a query such as "f(x) - f* <= ?": the inferred formula, and the worst cases that support it.
  */
 
-import type { AskFound } from '../../session/askProtocol.js';
-import type { RunState } from '../engine.js';
-import { Figure } from '../figure/Figure.js';
-import { numberText } from '../figure/scale.js';
-import type { PlottedSides } from '../figure/sides.js';
-import { Formula } from '../Math.js';
-import { stepsText } from '../phrases.js';
+import type { AskFound } from '../../session/askProtocol.ts';
+import type { RunState } from '../engine.ts';
+import { Figure } from '../figure/Figure.tsx';
+import { numberText } from '../figure/scale.ts';
+import type { PlottedSides } from '../figure/sides.ts';
+import { Formula } from '../Math.tsx';
+import { stepsText } from '../phrases.ts';
 
 interface Props {
   readonly answer: AskFound;

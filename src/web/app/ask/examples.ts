@@ -1,7 +1,7 @@
 /** The examples of the Ask page. */
 
-import { EXAMPLES } from '../../../api/examples.js';
-import type { TheoremForm } from '../../session/askProtocol.js';
+import { EXAMPLES } from '../../../api/examples.ts';
+import type { TheoremForm } from '../../session/askProtocol.ts';
 
 export const DESCENT: TheoremForm = {
   assumes: 'convex\nL-smooth',

@@ -1,6 +1,6 @@
 /** The name of a vertical axis, which stands above it. */
 
-import { textWidth } from '../../../output/plots/svgText.js';
+import { textWidth } from '../../../output/plots/svgText.ts';
 
 /** The room above a panel, in pixels at a font size of 16. */
 export const TITLE_HEIGHT = 20;

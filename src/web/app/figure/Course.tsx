@@ -1,9 +1,9 @@
 /** Plots the measured quantity and its bound against the iterations. */
 
-import { AxisTitle } from './AxisTitle.js';
-import { crossAt, lineThrough, type PixelPoint, smoothThrough, stepsThrough } from './paths.js';
-import { type AxisScale, finite, numberText } from './scale.js';
-import type { PlottedSides } from './sides.js';
+import { AxisTitle } from './AxisTitle.tsx';
+import { crossAt, lineThrough, type PixelPoint, smoothThrough, stepsThrough } from './paths.ts';
+import { type AxisScale, finite, numberText } from './scale.ts';
+import type { PlottedSides } from './sides.ts';
 
 export interface Box {
   readonly x: number;

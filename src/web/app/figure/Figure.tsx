@@ -8,14 +8,14 @@
  */
 
 import { useId } from 'preact/hooks';
-import type { Picture } from '../../session/picture.js';
-import { TITLE_HEIGHT } from './AxisTitle.js';
-import { type Box, Course } from './Course.js';
-import { Gauge } from './Gauge.js';
-import { CurvePicture, OtherPicture, rolling } from './Pictures.js';
-import { finite, linear, logarithmic } from './scale.js';
-import { type PlottedSides, scaleOf, verticalOf } from './sides.js';
-import { useWidth } from './useWidth.js';
+import type { Picture } from '../../session/picture.ts';
+import { TITLE_HEIGHT } from './AxisTitle.tsx';
+import { type Box, Course } from './Course.tsx';
+import { Gauge } from './Gauge.tsx';
+import { CurvePicture, OtherPicture, rolling } from './Pictures.tsx';
+import { finite, linear, logarithmic } from './scale.ts';
+import { type PlottedSides, scaleOf, verticalOf } from './sides.ts';
+import { useWidth } from './useWidth.ts';
 
 interface Props {
   readonly sides: PlottedSides;

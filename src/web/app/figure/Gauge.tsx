@@ -1,10 +1,10 @@
 /** Draws a claim that compares one measured number with its bound, so that there is no curve to plot. */
 
-import { AxisTitle } from './AxisTitle.js';
-import type { Box } from './Course.js';
-import { crossAt } from './paths.js';
-import { type AxisScale, finite, numberText } from './scale.js';
-import type { PlottedSides } from './sides.js';
+import { AxisTitle } from './AxisTitle.tsx';
+import type { Box } from './Course.tsx';
+import { crossAt } from './paths.ts';
+import { type AxisScale, finite, numberText } from './scale.ts';
+import type { PlottedSides } from './sides.ts';
 
 /**
  * Draws a small dot for each run, a large one for the measured number (such as their mean), and the bound as a line.

@@ -1,11 +1,11 @@
 /** Draws the problem of a test case: a curve, a contour plot, a spectrum, a graph, or the iterates. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import type { Curve, Graph, Iterates, Picture, Plane, Spectrum } from '../../session/picture.js';
-import { AxisTitle } from './AxisTitle.js';
-import { type Box, eased } from './Course.js';
-import { contour, crossAt, lineThrough, type PixelPoint } from './paths.js';
-import { type AxisScale, finite, linear, logarithmic, numberText } from './scale.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import type { Curve, Graph, Iterates, Picture, Plane, Spectrum } from '../../session/picture.ts';
+import { AxisTitle } from './AxisTitle.tsx';
+import { type Box, eased } from './Course.tsx';
+import { contour, crossAt, lineThrough, type PixelPoint } from './paths.ts';
+import { type AxisScale, finite, linear, logarithmic, numberText } from './scale.ts';
 
 /**
  * The props of all pictures. `em` is the font size divided by 16 pixels, and `clip` is the id of the panel's clip path.

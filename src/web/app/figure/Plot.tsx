@@ -1,12 +1,12 @@
 /** Draws a figure of the library, either as a light image or with Plotly, which adds hover and zoom. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Figure } from '../../../output/plots/figure.js';
-import { PLOTLY_CONFIG } from '../../../output/plots/plotlyConfig.js';
-import { toSvg } from '../../../output/plots/svg.js';
-import { type Theme, themeOf } from '../../../output/plots/theme.js';
-import { loadPlotly } from './plotly.js';
-import { useWidth } from './useWidth.js';
+import type { Figure } from '../../../output/plots/figure.ts';
+import { PLOTLY_CONFIG } from '../../../output/plots/plotlyConfig.ts';
+import { toSvg } from '../../../output/plots/svg.ts';
+import { type Theme, themeOf } from '../../../output/plots/theme.ts';
+import { loadPlotly } from './plotly.ts';
+import { useWidth } from './useWidth.ts';
 
 /** The page's colors, which follow its theme and its printing. Plotly cannot read them. */
 const THEME: Theme = {

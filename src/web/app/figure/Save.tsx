@@ -1,11 +1,11 @@
 /** The buttons that save a figure as an image, and its numbers as a table. */
 
 import { useState } from 'preact/hooks';
-import { csvText } from '../../../output/format/csv.js';
-import type { Figure } from '../../../output/plots/figure.js';
-import { type Theme, themeOf } from '../../../output/plots/theme.js';
-import { saveFile, saveUrl } from '../copy.js';
-import { type ImageFormat, loadPlotly } from './plotly.js';
+import { csvText } from '../../../output/format/csv.ts';
+import type { Figure } from '../../../output/plots/figure.ts';
+import { type Theme, themeOf } from '../../../output/plots/theme.ts';
+import { saveFile, saveUrl } from '../copy.ts';
+import { type ImageFormat, loadPlotly } from './plotly.ts';
 
 /** The size of a saved image in pixels. A PNG has twice as many. */
 export const SAVED_SIZE = { width: 800, height: 500 } as const;

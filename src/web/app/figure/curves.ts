@@ -1,9 +1,9 @@
 /** Describes a measured curve with its bound and its controls. Rates and experiments have this form. */
 
-import { FEWEST_RUNS_OF_BAND } from '../../../output/plots/cellPlot.js';
-import { type ExperimentPlot, loosestCurve } from '../../../output/plots/experiment.js';
-import type { Cells } from './Save.js';
-import { numberText } from './scale.js';
+import { FEWEST_RUNS_OF_BAND } from '../../../output/plots/cellPlot.ts';
+import { type ExperimentPlot, loosestCurve } from '../../../output/plots/experiment.ts';
+import type { Cells } from './Save.tsx';
+import { numberText } from './scale.ts';
 
 const allCurves = (plot: ExperimentPlot) => [
   plot,

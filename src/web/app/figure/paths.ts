@@ -1,6 +1,6 @@
 /** Builds the SVG paths of figures. */
 
-import { finite } from './scale.js';
+import { finite } from './scale.ts';
 
 export type PixelPoint = readonly [x: number, y: number];
 

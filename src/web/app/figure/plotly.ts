@@ -1,7 +1,7 @@
 /** Loads Plotly when the first figure needs it, since unpacking it takes about a second. */
 
-import type { Figure } from '../../../output/plots/figure.js';
-import { runPlotlyScript } from '../assets.js';
+import type { Figure } from '../../../output/plots/figure.ts';
+import { runPlotlyScript } from '../assets.ts';
 
 export type ImageFormat = 'svg' | 'png';
 

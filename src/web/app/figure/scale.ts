@@ -1,6 +1,6 @@
 /** Scales, ticks and number formats of figures. */
 
-import { linearTicks } from '../../../output/plots/scales.js';
+import { linearTicks } from '../../../output/plots/scales.ts';
 
 /** Maps values to pixels, linearly or by their logarithms. */
 export interface AxisScale {

@@ -1,10 +1,10 @@
 /** Prepares both sides of a claim, the measured quantity and its bound, for plotting, and chooses the vertical axis. */
 
-import { maxOf, minOf } from '../../../common/arrays.js';
-import { prose } from '../../../output/statement/prose.js';
-import type { LiveAnswer } from '../../session/protocol.js';
-import type { Sweep } from '../../session/sweep.js';
-import { type AxisScale, finite, linear, logarithmic } from './scale.js';
+import { maxOf, minOf } from '../../../common/arrays.ts';
+import { prose } from '../../../output/statement/prose.ts';
+import type { LiveAnswer } from '../../session/protocol.ts';
+import type { Sweep } from '../../session/sweep.ts';
+import { type AxisScale, finite, linear, logarithmic } from './scale.ts';
 
 /**
  * Both sides of a claim, ready to be drawn. `at` has the horizontal positions, which are iterations or values of a

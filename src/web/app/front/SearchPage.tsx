@@ -1,10 +1,10 @@
 /** The page that searches the handbook by keywords, formulas, authors and arXiv numbers. */
 
 import { useEffect, useState } from 'preact/hooks';
-import type { ReportData } from '../../data/data.js';
-import { hashOf, type Query, remember } from '../route.js';
-import { Find } from './Find.js';
-import { filterOf, type SearchFilter } from './search.js';
+import type { ReportData } from '../../data/data.ts';
+import { hashOf, type Query, remember } from '../route.ts';
+import { Find } from './Find.tsx';
+import { filterOf, type SearchFilter } from './search.ts';
 
 const EXAMPLES = ['why does momentum help?', 'L D^2/(2k)', '1608.04636'];
 

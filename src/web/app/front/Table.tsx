@@ -1,9 +1,9 @@
 /** A table of theorems. */
 
-import type { RateEntry, TheoremSummary } from '../../data/data.js';
-import { breaksLabel, rateOf, tightnessLabel } from '../claimLabels.js';
-import { Formula } from '../Math.js';
-import { hashOf } from '../route.js';
+import type { RateEntry, TheoremSummary } from '../../data/data.ts';
+import { breaksLabel, rateOf, tightnessLabel } from '../claimLabels.ts';
+import { Formula } from '../Math.tsx';
+import { hashOf } from '../route.ts';
 
 interface Props {
   readonly theorems: readonly TheoremSummary[];

@@ -1,9 +1,9 @@
 /** Filters and ranks the theorems for the page's search. */
 
-import type { Finder } from '../../../api/catalog/finder.js';
-import { COLUMNS, type GridRow } from '../../../output/plots/cell.js';
-import type { FunctionSetting, SurveyGrid, TheoremSummary } from '../../data/data.js';
-import type { Query } from '../route.js';
+import type { Finder } from '../../../api/catalog/finder.ts';
+import { COLUMNS, type GridRow } from '../../../output/plots/cell.ts';
+import type { FunctionSetting, SurveyGrid, TheoremSummary } from '../../data/data.ts';
+import type { Query } from '../route.ts';
 
 /** The query and the filters. An empty string matches everything. */
 export interface SearchFilter {

@@ -1,10 +1,10 @@
 /** Says in a few sentences what the survey found. Every number and every name comes from the results of the run. */
 
-import type { SurveyGrid } from '../../data/data.js';
-import { countText, listOf } from '../phrases.js';
-import { hashOf } from '../route.js';
-import { theoremHash } from './Cell.js';
-import { conclusionsOf, NEARLY_ATTAINED, type PlacedTheorem } from './sortCells.js';
+import type { SurveyGrid } from '../../data/data.ts';
+import { countText, listOf } from '../phrases.ts';
+import { hashOf } from '../route.ts';
+import { theoremHash } from './Cell.tsx';
+import { conclusionsOf, NEARLY_ATTAINED, type PlacedTheorem } from './sortCells.ts';
 
 const MAX_EXAMPLES = 3;
 

@@ -1,10 +1,10 @@
 /** The stored figure of the non-convex bounds on a network. */
 
-import type { Figure } from '../../../output/plots/figure.js';
-import { type NetworkTable, networkFigure } from '../../../output/plots/network.js';
-import type { Theme } from '../../../output/plots/theme.js';
-import { Plot } from '../figure/Plot.js';
-import { type Cells, Save } from '../figure/Save.js';
+import type { Figure } from '../../../output/plots/figure.ts';
+import { type NetworkTable, networkFigure } from '../../../output/plots/network.ts';
+import type { Theme } from '../../../output/plots/theme.ts';
+import { Plot } from '../figure/Plot.tsx';
+import { type Cells, Save } from '../figure/Save.tsx';
 
 const cellsOf = ({ rows }: NetworkTable): Cells => [
   ['method', 'initial', 'measured', 'bound'],

@@ -1,8 +1,8 @@
 /** Sorts the cells of the grid by what they show. Only cells that passed are counted. */
 
-import { CLASS_COLUMNS, COLUMNS, type GridRow, type GridTheorem } from '../../../output/plots/cell.js';
-import { numberText } from '../figure/scale.js';
-import { listOf, upper } from '../phrases.js';
+import { CLASS_COLUMNS, COLUMNS, type GridRow, type GridTheorem } from '../../../output/plots/cell.ts';
+import { numberText } from '../figure/scale.ts';
+import { listOf, upper } from '../phrases.ts';
 
 /** A bound is nearly attained if it ends at most this many times above its curve. */
 export const NEARLY_ATTAINED = 2;

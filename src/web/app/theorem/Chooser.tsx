@@ -7,9 +7,9 @@
  */
 
 import { useRef } from 'preact/hooks';
-import { CLOSEST_KEY } from '../../session/protocol.js';
-import { groupOf, type TestCaseGroup } from '../../session/testCaseGroup.js';
-import type { TestCaseOption } from '../../session/testCases.js';
+import { CLOSEST_KEY } from '../../session/protocol.ts';
+import { groupOf, type TestCaseGroup } from '../../session/testCaseGroup.ts';
+import type { TestCaseOption } from '../../session/testCases.ts';
 
 interface Props {
   readonly testCases: readonly TestCaseOption[];

@@ -1,9 +1,9 @@
 /** Displays a claim of a theorem, and lets the reader choose among several. */
 
-import type { ClaimEntry } from '../../data/data.js';
-import { Formula } from '../Math.js';
-import { upper } from '../phrases.js';
-import { characterCount, type Removal, Statement } from './Statement.js';
+import type { ClaimEntry } from '../../data/data.ts';
+import { Formula } from '../Math.tsx';
+import { upper } from '../phrases.ts';
+import { characterCount, type Removal, Statement } from './Statement.tsx';
 
 interface Props {
   readonly claims: readonly ClaimEntry[];

@@ -4,9 +4,9 @@
  */
 
 import { useState } from 'preact/hooks';
-import type { TheoremEntry } from '../../data/data.js';
-import { CopyButton } from '../CopyButton.js';
-import { upper } from '../phrases.js';
+import type { TheoremEntry } from '../../data/data.ts';
+import { CopyButton } from '../CopyButton.tsx';
+import { upper } from '../phrases.ts';
 
 interface Props {
   readonly theorem: TheoremEntry;

@@ -1,7 +1,7 @@
 /** The boxes that set a theorem's known false claims apart from its true ones. */
-import type { ClaimEntry } from '../../data/data.js';
-import { Formula } from '../Math.js';
-import { Attribution } from './Claim.js';
+import type { ClaimEntry } from '../../data/data.ts';
+import { Formula } from '../Math.tsx';
+import { Attribution } from './Claim.tsx';
 
 interface Props {
   readonly claims: readonly ClaimEntry[];

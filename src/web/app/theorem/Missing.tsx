@@ -1,9 +1,9 @@
 /** The page for a link to an unknown theorem. */
 
-import type { ReportData } from '../../data/data.js';
-import { headline } from '../phrases.js';
-import { hashOf } from '../route.js';
-import { useFinder } from '../useFinder.js';
+import type { ReportData } from '../../data/data.ts';
+import { headline } from '../phrases.ts';
+import { hashOf } from '../route.ts';
+import { useFinder } from '../useFinder.ts';
 
 const MOST = 6;
 

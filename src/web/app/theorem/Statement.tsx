@@ -6,8 +6,8 @@
  */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { SentenceEntry, StatementEntry, SymbolEntry } from '../../data/data.js';
-import { Formula } from '../Math.js';
+import type { SentenceEntry, StatementEntry, SymbolEntry } from '../../data/data.ts';
+import { Formula } from '../Math.tsx';
 
 export interface Removal {
   /** The index of the ablation that the figure shows. */

@@ -1,15 +1,15 @@
 /** The buttons below a figure: play, save and link. */
 
 import type { ComponentChildren } from 'preact';
-import { type Curve, curvesFigure } from '../../../output/plots/curves.js';
-import type { Figure } from '../../../output/plots/figure.js';
-import type { Theme } from '../../../output/plots/theme.js';
-import type { TheoremEntry } from '../../data/data.js';
-import { CopyButton } from '../CopyButton.js';
-import { type Cells, Save } from '../figure/Save.js';
-import { finite } from '../figure/scale.js';
-import { type PlottedSides, verticalOf } from '../figure/sides.js';
-import { linkHere } from '../route.js';
+import { type Curve, curvesFigure } from '../../../output/plots/curves.ts';
+import type { Figure } from '../../../output/plots/figure.ts';
+import type { Theme } from '../../../output/plots/theme.ts';
+import type { TheoremEntry } from '../../data/data.ts';
+import { CopyButton } from '../CopyButton.tsx';
+import { type Cells, Save } from '../figure/Save.tsx';
+import { finite } from '../figure/scale.ts';
+import { type PlottedSides, verticalOf } from '../figure/sides.ts';
+import { linkHere } from '../route.ts';
 
 /** Both sides of a claim, with the names that the page has around its figure. */
 interface LabeledSides {

@@ -1,7 +1,7 @@
 /** Displays the outline or the idea of a proof. */
 
-import type { WhyEntry } from '../../data/data.js';
-import { Formula } from '../Math.js';
+import type { WhyEntry } from '../../data/data.ts';
+import { Formula } from '../Math.tsx';
 
 interface Props {
   readonly why: WhyEntry;

@@ -1,8 +1,8 @@
 /** Describes in words what a figure shows. */
 
-import type { LiveAnswer } from '../../session/protocol.js';
-import { finite, numberText } from '../figure/scale.js';
-import { brokenText, closenessText, stepsText } from '../phrases.js';
+import type { LiveAnswer } from '../../session/protocol.ts';
+import { finite, numberText } from '../figure/scale.ts';
+import { brokenText, closenessText, stepsText } from '../phrases.ts';
 
 /** A verdict in a few words, such as 'Attained', and a sentence that explains it. */
 export interface FigureReading {

@@ -3,18 +3,18 @@ import {
   type Certificate,
   MalformedCertificate,
   readCertificate,
-} from '../../../../src/engines/pep/certificate/certificate.js';
-import { type Certified, certify } from '../../../../src/engines/pep/certificate/certify.js';
-import { difference } from '../../../../src/engines/pep/certificate/sameProgram.js';
-import { verify } from '../../../../src/engines/pep/certificate/verify.js';
-import type { WorstCaseQuery } from '../../../../src/engines/pep/query/query.js';
-import { answer } from '../../../../src/engines/pep/worstCase.js';
-import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.js';
-import { exactly, plus, ratio, read, times, toNumber, written, ZERO } from '../../../../src/numerics/exact/rational.js';
-import { exactProgram } from '../../../../src/numerics/sdp/exact/exactData.js';
-import { library } from '../../../support/library.js';
-import { stated } from '../../../support/stated.js';
+} from '../../../../src/engines/pep/certificate/certificate.ts';
+import { type Certified, certify } from '../../../../src/engines/pep/certificate/certify.ts';
+import { difference } from '../../../../src/engines/pep/certificate/sameProgram.ts';
+import { verify } from '../../../../src/engines/pep/certificate/verify.ts';
+import type { WorstCaseQuery } from '../../../../src/engines/pep/query/query.ts';
+import { answer } from '../../../../src/engines/pep/worstCase.ts';
+import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { exactly, plus, ratio, read, times, toNumber, written, ZERO } from '../../../../src/numerics/exact/rational.ts';
+import { exactProgram } from '../../../../src/numerics/sdp/exact/exactData.ts';
+import { library } from '../../../support/library.ts';
+import { stated } from '../../../support/stated.ts';
 
 const handbook = (id: string) => theoremUnderTest(id, library.theorems[id], library);
 const GD = handbook('gd/convex-last-iterate-exact');

@@ -4,12 +4,12 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MalformedCertificate } from '../../../../src/engines/pep/certificate/certificate.js';
-import { certify } from '../../../../src/engines/pep/certificate/certify.js';
-import { recheck } from '../../../../src/engines/pep/certificate/recheck.js';
-import { answer } from '../../../../src/engines/pep/worstCase.js';
-import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../../support/library.js';
+import { MalformedCertificate } from '../../../../src/engines/pep/certificate/certificate.ts';
+import { certify } from '../../../../src/engines/pep/certificate/certify.ts';
+import { recheck } from '../../../../src/engines/pep/certificate/recheck.ts';
+import { answer } from '../../../../src/engines/pep/worstCase.ts';
+import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../../support/library.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 const underTest = theoremUnderTest(GD, library.theorems[GD], library);

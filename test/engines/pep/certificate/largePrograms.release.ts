@@ -1,9 +1,9 @@
 /** Tests the limit on the size of the programs that a check certifies. */
 import { expect, it } from 'vitest';
-import { exactEvidence } from '../../../../src/engines/pep/evidence.js';
-import { withOnlyClaim } from '../../../../src/model/simulation/cases/applyMutant.js';
-import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../../support/library.js';
+import { exactEvidence } from '../../../../src/engines/pep/evidence.ts';
+import { withOnlyClaim } from '../../../../src/model/simulation/cases/applyMutant.ts';
+import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../../support/library.ts';
 
 it('solves a large PEP at the full level, and reports that it has no certificate', () => {
   // Ten iterations of three workers have 1,770 constraints. The other eleven points have at most 820.

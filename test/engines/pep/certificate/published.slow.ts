@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { readCertificate } from '../../../../src/engines/pep/certificate/certificate.js';
-import { certify } from '../../../../src/engines/pep/certificate/certify.js';
-import { verify } from '../../../../src/engines/pep/certificate/verify.js';
-import { answer } from '../../../../src/engines/pep/worstCase.js';
-import { centralMultipliers } from '../../../../src/numerics/sdp/solve.js';
-import { oneIn } from '../../../support/tiers.js';
-import { CASES } from '../cases.js';
+import { readCertificate } from '../../../../src/engines/pep/certificate/certificate.ts';
+import { certify } from '../../../../src/engines/pep/certificate/certify.ts';
+import { verify } from '../../../../src/engines/pep/certificate/verify.ts';
+import { answer } from '../../../../src/engines/pep/worstCase.ts';
+import { centralMultipliers } from '../../../../src/numerics/sdp/solve.ts';
+import { oneIn } from '../../../support/tiers.ts';
+import { CASES } from '../cases.ts';
 
 /** The required relative distance between a certified bound and the worst case. */
 const CLOSE = 1e-6;

@@ -1,8 +1,8 @@
 /** Executes the example in the header of functionClass.ts. */
 import { expect, it } from 'vitest';
-import { curvatureBetween } from '../../../../src/engines/pep/classes/curvature.js';
-import { conditionsOf } from '../../../../src/engines/pep/classes/functionClass.js';
-import { Affine } from '../../../../src/engines/pep/gram/affine.js';
+import { curvatureBetween } from '../../../../src/engines/pep/classes/curvature.ts';
+import { conditionsOf } from '../../../../src/engines/pep/classes/functionClass.ts';
+import { Affine } from '../../../../src/engines/pep/gram/affine.ts';
 
 const POINTS = [
   { name: 'star', x: [], g: [], f: new Affine() },

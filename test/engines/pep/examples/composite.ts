@@ -1,4 +1,4 @@
-import type { Family } from './example.js';
+import type { Family } from './example.ts';
 
 /** The indicator of a convex set. */
 const set = (name: string): string[] => [`convex@${name}`, `${name}(x) = 0`];

@@ -1,10 +1,10 @@
 /** The format of PEPit's examples, restated as theorems. */
 
-import { certify } from '../../../../src/engines/pep/certificate/certify.js';
-import { recheck } from '../../../../src/engines/pep/certificate/recheck.js';
-import type { SolvedWorstCase } from '../../../../src/engines/pep/worstCase.js';
-import type { TheoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.js';
-import { stated, type TestText } from '../../../support/stated.js';
+import { certify } from '../../../../src/engines/pep/certificate/certify.ts';
+import { recheck } from '../../../../src/engines/pep/certificate/recheck.ts';
+import type { SolvedWorstCase } from '../../../../src/engines/pep/worstCase.ts';
+import type { TheoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { stated, type TestText } from '../../../support/stated.ts';
 
 /** An example of PEPit as a theorem. If its bound is tight, the worst case equals the bound. */
 export interface Example extends TestText {

@@ -1,4 +1,4 @@
-import type { Family } from './example.js';
+import type { Family } from './example.ts';
 
 export const flows: Family = {
   gradient_flow_convex: {

@@ -1,4 +1,4 @@
-import type { Family } from './example.js';
+import type { Family } from './example.ts';
 
 /** A zero of A over a convex set: the solution of a variational inequality. */
 const variational = ['monotone@A', 'lipschitz-operator(L)@A', 'constrained', 'zero'];

@@ -1,17 +1,17 @@
-import { adaptive } from './adaptive.js';
-import { composite } from './composite.js';
-import type { Family } from './example.js';
-import { fixedPoints } from './fixedPoints.js';
-import { flows } from './flows.js';
-import { inclusions } from './inclusions.js';
-import { inexact } from './inexact.js';
-import { lowDimension } from './lowDimension.js';
-import { nonconvex } from './nonconvex.js';
-import { online } from './online.js';
-import { potentials } from './potentials.js';
-import { stochastic } from './stochastic.js';
-import { tutorials } from './tutorials.js';
-import { unconstrained } from './unconstrained.js';
+import { adaptive } from './adaptive.ts';
+import { composite } from './composite.ts';
+import type { Family } from './example.ts';
+import { fixedPoints } from './fixedPoints.ts';
+import { flows } from './flows.ts';
+import { inclusions } from './inclusions.ts';
+import { inexact } from './inexact.ts';
+import { lowDimension } from './lowDimension.ts';
+import { nonconvex } from './nonconvex.ts';
+import { online } from './online.ts';
+import { potentials } from './potentials.ts';
+import { stochastic } from './stochastic.ts';
+import { tutorials } from './tutorials.ts';
+import { unconstrained } from './unconstrained.ts';
 
 /** By the names of their folders in PEPit. */
 export const FAMILIES: Readonly<Record<string, Family>> = {

@@ -1,4 +1,4 @@
-import type { Family } from './example.js';
+import type { Family } from './example.ts';
 
 export const inexact: Family = {
   relatively_inexact_proximal_point_algorithm: {

@@ -1,9 +1,9 @@
-import { composite } from './composite.js';
-import type { Family } from './example.js';
-import { fixedPoints } from './fixedPoints.js';
-import { inclusions } from './inclusions.js';
-import { nonconvex } from './nonconvex.js';
-import { unconstrained } from './unconstrained.js';
+import { composite } from './composite.ts';
+import type { Family } from './example.ts';
+import { fixedPoints } from './fixedPoints.ts';
+import { inclusions } from './inclusions.ts';
+import { nonconvex } from './nonconvex.ts';
+import { unconstrained } from './unconstrained.ts';
 
 /** Two convex sets that meet in x*. */
 const twoSets = ['convex@p', 'p(x) = 0', 'convex@q', 'q(x) = 0', 'minimizer'];

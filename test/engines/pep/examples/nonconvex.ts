@@ -1,4 +1,4 @@
-import type { Family } from './example.js';
+import type { Family } from './example.ts';
 
 /**
  * What smooth Lojasiewicz functions satisfy beyond the two inequalities, for each a up to 2 mu/(2 L + mu).

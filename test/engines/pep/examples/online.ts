@@ -1,4 +1,4 @@
-import type { Family } from './example.js';
+import type { Family } from './example.ts';
 
 const assumes = ['online-losses', 'bounded-set(diam)', 'lipschitz-losses(G)'];
 const at = { G: 1, diam: 0.5 };

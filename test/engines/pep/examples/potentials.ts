@@ -1,4 +1,4 @@
-import type { Family } from './example.js';
+import type { Family } from './example.ts';
 
 const assumes = ['convex', 'smooth(L)', 'minimizer'];
 

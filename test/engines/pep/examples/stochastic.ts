@@ -1,4 +1,4 @@
-import type { Family } from './example.js';
+import type { Family } from './example.ts';
 
 const components = ['finite-sum(n)', 'strongly-convex(mu)@each', 'smooth(L)@each'];
 

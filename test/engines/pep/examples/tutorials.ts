@@ -1,4 +1,4 @@
-import type { Family } from './example.js';
+import type { Family } from './example.ts';
 
 export const tutorials: Family = {
   gradient_descent_contraction: {

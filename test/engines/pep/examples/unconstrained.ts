@@ -1,6 +1,6 @@
-import { greedyFirstOrder } from '../../../../src/model/library/methods/greedyFirstOrder.js';
-import { optimizedGradientForNorm } from '../../../../src/model/library/methods/optimizedGradientForNorm.js';
-import type { Family } from './example.js';
+import { greedyFirstOrder } from '../../../../src/model/library/methods/greedyFirstOrder.ts';
+import { optimizedGradientForNorm } from '../../../../src/model/library/methods/optimizedGradientForNorm.ts';
+import type { Family } from './example.ts';
 
 const smoothConvex = ['convex', 'smooth(L)', 'minimizer'];
 const stronglyConvex = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { InstanceError } from '../../../../src/common/errors.js';
-import type { Condition } from '../../../../src/engines/pep/classes/functionClass.js';
-import { Affine } from '../../../../src/engines/pep/gram/affine.js';
-import { expectHorizon, withinMemory } from '../../../../src/engines/pep/gram/memory.js';
+import { InstanceError } from '../../../../src/common/errors.ts';
+import type { Condition } from '../../../../src/engines/pep/classes/functionClass.ts';
+import { Affine } from '../../../../src/engines/pep/gram/affine.ts';
+import { expectHorizon, withinMemory } from '../../../../src/engines/pep/gram/memory.ts';
 
 /** Conditions with these numbers of inner products each, and of function values. */
 function* conditions(count: number, products: number, values: number): Generator<Condition> {

@@ -2,11 +2,11 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { toSdpa } from '../../../../src/engines/pep/gram/sdpa.js';
-import { answer } from '../../../../src/engines/pep/worstCase.js';
-import { oneIn } from '../../../support/tiers.js';
-import { SMALLER } from '../cases.js';
-import { installed, OUTSIDE, solveOutside } from '../externalSolvers.js';
+import { toSdpa } from '../../../../src/engines/pep/gram/sdpa.ts';
+import { answer } from '../../../../src/engines/pep/worstCase.ts';
+import { oneIn } from '../../../support/tiers.ts';
+import { SMALLER } from '../cases.ts';
+import { installed, OUTSIDE, solveOutside } from '../externalSolvers.ts';
 
 describe.each(OUTSIDE)('$command on exported programs', (solver) => {
   const here = installed(solver);

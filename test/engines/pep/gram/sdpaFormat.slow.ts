@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { toSdpa } from '../../../../src/engines/pep/gram/sdpa.js';
-import { answer } from '../../../../src/engines/pep/worstCase.js';
-import { solveSdp } from '../../../../src/numerics/sdp/solve.js';
-import { fromSdpa } from '../../../support/fromSdpa.js';
-import { SMALLER } from '../cases.js';
+import { toSdpa } from '../../../../src/engines/pep/gram/sdpa.ts';
+import { answer } from '../../../../src/engines/pep/worstCase.ts';
+import { solveSdp } from '../../../../src/numerics/sdp/solve.ts';
+import { fromSdpa } from '../../../support/fromSdpa.ts';
+import { SMALLER } from '../cases.ts';
 
 describe('toSdpa', () => {
   it('writes a program whose optimum, read again, is the value with its constant and sign', () => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { pose } from '../../../../src/engines/pep/formulate.js';
-import { worstCase } from '../../../../src/engines/pep/worstCase.js';
-import { proximalGradient } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
-import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../../support/library.js';
-import { CASES } from '../cases.js';
+import { pose } from '../../../../src/engines/pep/formulate.ts';
+import { worstCase } from '../../../../src/engines/pep/worstCase.ts';
+import { proximalGradient } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
+import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../../support/library.ts';
+import { CASES } from '../cases.ts';
 
 const composite = (claim: string) =>
   theoremUnderTest(

@@ -1,7 +1,7 @@
 /** Tests the values at which a worst case is computed if the hypotheses exclude the default ones. */
 import { expect, it } from 'vitest';
-import { worstCase } from '../../../../src/engines/pep/worstCase.js';
-import { stated } from '../../../support/stated.js';
+import { worstCase } from '../../../../src/engines/pep/worstCase.ts';
+import { stated } from '../../../support/stated.ts';
 
 const descent = (...where: string[]) =>
   stated({

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { certify } from '../../../../src/engines/pep/certificate/certify.js';
-import type { Symbols } from '../../../../src/engines/pep/query/symbols.js';
-import { answer, type WorstCase } from '../../../../src/engines/pep/worstCase.js';
-import { symbolDimensions } from '../../../../src/engines/testing/dimensions/units.js';
-import { dimension, scaleOf } from '../../../../src/language/ir/dimension.js';
-import type { TheoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.js';
-import { handbook } from '../cases.js';
+import { certify } from '../../../../src/engines/pep/certificate/certify.ts';
+import type { Symbols } from '../../../../src/engines/pep/query/symbols.ts';
+import { answer, type WorstCase } from '../../../../src/engines/pep/worstCase.ts';
+import { symbolDimensions } from '../../../../src/engines/testing/dimensions/units.ts';
+import { dimension, scaleOf } from '../../../../src/language/ir/dimension.ts';
+import type { TheoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { handbook } from '../cases.ts';
 
 interface Kind {
   readonly kind: string;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { quadraticInterpolant } from '../../../../src/engines/pep/worstCaseFunction/quadraticInterpolant.js';
+import { quadraticInterpolant } from '../../../../src/engines/pep/worstCaseFunction/quadraticInterpolant.ts';
 
 const coordinate = fc.integer({ min: -3000, max: 3000 }).map((i) => i / 1000);
 const point = fc.array(coordinate, { minLength: 4, maxLength: 4 });

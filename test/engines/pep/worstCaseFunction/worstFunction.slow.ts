@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { worstCase } from '../../../../src/engines/pep/worstCase.js';
-import { proximalGradient } from '../../../../src/model/library/methods/gradientSteps.js';
-import { stated } from '../../../support/stated.js';
-import { CASES } from '../cases.js';
-import { OPERATOR_CASES } from '../operatorCases.js';
-import { QUADRATIC_CASES } from '../quadraticCases.js';
+import { worstCase } from '../../../../src/engines/pep/worstCase.ts';
+import { proximalGradient } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { stated } from '../../../support/stated.ts';
+import { CASES } from '../cases.ts';
+import { OPERATOR_CASES } from '../operatorCases.ts';
+import { QUADRATIC_CASES } from '../quadraticCases.ts';
 
 /** Relative error of what the method measures on a worst function. */
 const ATTAINED = 1e-6;

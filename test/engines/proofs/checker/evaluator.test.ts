@@ -1,7 +1,7 @@
 /** Executes the example in the header of evaluator.ts. */
 import { expect, it } from 'vitest';
-import type { Form } from '../../../../src/engines/proofs/checker/space.js';
-import { descent, letterOf, obligationOf, STEP } from '../workedExamples.js';
+import type { Form } from '../../../../src/engines/proofs/checker/space.ts';
+import { descent, letterOf, obligationOf, STEP } from '../workedExamples.ts';
 
 const { obligation, names } = obligationOf(descent(), STEP);
 const [run] = obligation.runs;

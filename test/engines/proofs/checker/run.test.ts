@@ -1,8 +1,8 @@
 /** Executes the example in the header of run.ts. */
 import { expect, it } from 'vitest';
-import type { Stage } from '../../../../src/engines/proofs/checker/obligation.js';
-import type { Basis, ProofVector } from '../../../../src/engines/proofs/checker/space.js';
-import { distanceClaim, obligationOf, STEP } from '../workedExamples.js';
+import type { Stage } from '../../../../src/engines/proofs/checker/obligation.ts';
+import type { Basis, ProofVector } from '../../../../src/engines/proofs/checker/space.ts';
+import { distanceClaim, obligationOf, STEP } from '../workedExamples.ts';
 
 /** Runs the heavy-ball method. The unknown vectors get the given letters in the order in which they appear. */
 function heavyBall(stage: Stage, letters: readonly string[]) {

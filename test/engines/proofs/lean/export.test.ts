@@ -1,12 +1,12 @@
 /** Tests the text of exported Lean files, without running Lean. */
 import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import { checkWithLean } from '../../../../src/api/node/lean.js';
-import { UnsupportedError } from '../../../../src/common/errors.js';
-import { leanFile, theoremText } from '../../../../src/engines/proofs/lean/file.js';
-import { leanDigest } from '../../../../src/engines/proofs/lean/records.js';
-import { theorem as define } from '../../../../src/model/reader/theorem.js';
-import { library } from '../../../support/library.js';
+import { checkWithLean } from '../../../../src/api/node/lean.ts';
+import { UnsupportedError } from '../../../../src/common/errors.ts';
+import { leanFile, theoremText } from '../../../../src/engines/proofs/lean/file.ts';
+import { leanDigest } from '../../../../src/engines/proofs/lean/records.ts';
+import { theorem as define } from '../../../../src/model/reader/theorem.ts';
+import { library } from '../../../support/library.ts';
 
 const ID = 'gd/convex-last-iterate-exact';
 

@@ -1,9 +1,9 @@
 /** Tests that Lean rejects exported proofs whose statement was changed. Without Lean, it tests only the changes. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { checkWithLean, compilePrelude, findLean } from '../../../../src/api/node/lean.js';
-import { leanFile } from '../../../../src/engines/proofs/lean/file.js';
-import { exportClaim } from '../../../../src/engines/proofs/lean/records.js';
-import { library } from '../../../support/library.js';
+import { checkWithLean, compilePrelude, findLean } from '../../../../src/api/node/lean.ts';
+import { leanFile } from '../../../../src/engines/proofs/lean/file.ts';
+import { exportClaim } from '../../../../src/engines/proofs/lean/records.ts';
+import { library } from '../../../support/library.ts';
 
 type Change = readonly [from: string, to: string];
 

@@ -3,9 +3,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../../../src/engines/proofs/lean/records.js';
-import { library } from '../../../support/library.js';
-import { oneIn } from '../../../support/tiers.js';
+import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../../../src/engines/proofs/lean/records.ts';
+import { library } from '../../../support/library.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const ADVICE = 'Update the records: npm run test:external -- lean --changed --write';
 

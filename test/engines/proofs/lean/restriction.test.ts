@@ -1,8 +1,8 @@
 /** Tests that only a Lean file with the whole claim counts as checked by Lean. */
 
 import { expect, it } from 'vitest';
-import { explainLeanAnswer } from '../../../../src/api/node/lean.js';
-import { prove } from '../../../../src/api/prove.js';
+import { explainLeanAnswer } from '../../../../src/api/node/lean.ts';
+import { prove } from '../../../../src/api/prove.ts';
 
 it.each([
   ['gd/convex-last-iterate-exact', 0, undefined],

@@ -1,13 +1,13 @@
 /** Tests that Lean accepts exported proofs that combine the checker's rules in other ways than the handbook. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { DEVELOPMENT_SET } from '../../../../bench/proofs/developmentSet.js';
-import { INDEPENDENT_SET } from '../../../../bench/proofs/independentSet.js';
-import { statementOf } from '../../../../bench/proofs/ordinaryTheorem.js';
-import { checkWithLean, compilePrelude, findLean } from '../../../../src/api/node/lean.js';
-import { leanFile, theoremText } from '../../../../src/engines/proofs/lean/file.js';
-import { proveClaim } from '../../../../src/engines/proofs/prove.js';
-import { theoremFromJson } from '../../../../src/model/reader/json.js';
-import { theorem as define } from '../../../../src/model/reader/theorem.js';
+import { DEVELOPMENT_SET } from '../../../../bench/proofs/developmentSet.ts';
+import { INDEPENDENT_SET } from '../../../../bench/proofs/independentSet.ts';
+import { statementOf } from '../../../../bench/proofs/ordinaryTheorem.ts';
+import { checkWithLean, compilePrelude, findLean } from '../../../../src/api/node/lean.ts';
+import { leanFile, theoremText } from '../../../../src/engines/proofs/lean/file.ts';
+import { proveClaim } from '../../../../src/engines/proofs/prove.ts';
+import { theoremFromJson } from '../../../../src/model/reader/json.ts';
+import { theorem as define } from '../../../../src/model/reader/theorem.ts';
 
 const TIMEOUT = 600_000;
 

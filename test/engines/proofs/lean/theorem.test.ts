@@ -1,7 +1,7 @@
 /** Executes the example in the header of theorem.ts. */
 import { expect, it } from 'vitest';
-import { writeTheorem } from '../../../../src/engines/proofs/lean/theorem.js';
-import { distanceClaim } from '../workedExamples.js';
+import { writeTheorem } from '../../../../src/engines/proofs/lean/theorem.ts';
+import { distanceClaim } from '../workedExamples.ts';
 
 const EXCERPTS = [
   'theorem «descent»',

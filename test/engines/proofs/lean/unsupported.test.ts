@@ -2,12 +2,12 @@
  * Tests that the export to Lean refuses, with a reason, the proofs that the checker accepts but it cannot translate.
  */
 import { describe, expect, it } from 'vitest';
-import { checkProof } from '../../../../src/engines/proofs/checker/check.js';
-import { readStatement } from '../../../../src/engines/proofs/checker/statement.js';
-import { HINTS } from '../../../../src/engines/proofs/hints.js';
-import { exportClaim } from '../../../../src/engines/proofs/lean/records.js';
-import { theorem as define } from '../../../../src/model/reader/theorem.js';
-import { library } from '../../../support/library.js';
+import { checkProof } from '../../../../src/engines/proofs/checker/check.ts';
+import { readStatement } from '../../../../src/engines/proofs/checker/statement.ts';
+import { HINTS } from '../../../../src/engines/proofs/hints.ts';
+import { exportClaim } from '../../../../src/engines/proofs/lean/records.ts';
+import { theorem as define } from '../../../../src/model/reader/theorem.ts';
+import { library } from '../../../support/library.ts';
 
 /** Returns why a theorem is not exported, after checking that its proof is valid. */
 function exportError(definition: Parameters<typeof define>[0]): string | undefined {

@@ -1,9 +1,9 @@
 /** Executes the example in the header of forms.ts, where D^2 is <u_0, u_0>. */
 import { expect, it } from 'vitest';
-import { coordinate, polynomial } from '../../../../src/engines/proofs/checker/field.js';
-import type { Part, PolynomialForm } from '../../../../src/engines/proofs/search/forms.js';
-import { term } from '../../../../src/numerics/exact/polynomial.js';
-import { descentForms, letterOf } from '../workedExamples.js';
+import { coordinate, polynomial } from '../../../../src/engines/proofs/checker/field.ts';
+import type { Part, PolynomialForm } from '../../../../src/engines/proofs/search/forms.ts';
+import { term } from '../../../../src/numerics/exact/polynomial.ts';
+import { descentForms, letterOf } from '../workedExamples.ts';
 
 const show = ({ keys, names }: Part, form: PolynomialForm) =>
   Object.fromEntries([...form].map(([key, p]) => [letterOf(keys[key].atom), names.text(polynomial(p))]));

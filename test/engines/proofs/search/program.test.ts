@@ -1,10 +1,10 @@
 /** Executes the example in the header of program.ts. */
 import { expect, it } from 'vitest';
-import { CertificateWriter } from '../../../../src/engines/proofs/search/certificate.js';
-import { Program, parametersOf } from '../../../../src/engines/proofs/search/program.js';
-import { removeUnits } from '../../../../src/engines/proofs/search/units.js';
-import { exactly } from '../../../../src/numerics/exact/rational.js';
-import { descentForms } from '../workedExamples.js';
+import { CertificateWriter } from '../../../../src/engines/proofs/search/certificate.ts';
+import { Program, parametersOf } from '../../../../src/engines/proofs/search/program.ts';
+import { removeUnits } from '../../../../src/engines/proofs/search/units.ts';
+import { exactly } from '../../../../src/numerics/exact/rational.ts';
+import { descentForms } from '../workedExamples.ts';
 
 /** Builds the program with L = 1, and with the given degree in h of the squared vectors. */
 function build(liftInH: number) {

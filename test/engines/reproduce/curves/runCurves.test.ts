@@ -1,9 +1,9 @@
 /** Executes the example in the header of runCurves.ts. */
 import { expect, it } from 'vitest';
-import { Problem } from '../../../../src/api/problem/problem.js';
-import type { Curve } from '../../../../src/engines/reproduce/curves/curve.js';
-import { runCurves } from '../../../../src/engines/reproduce/curves/runCurves.js';
-import { stated } from '../../../support/stated.js';
+import { Problem } from '../../../../src/api/problem/problem.ts';
+import type { Curve } from '../../../../src/engines/reproduce/curves/curve.ts';
+import { runCurves } from '../../../../src/engines/reproduce/curves/runCurves.ts';
+import { stated } from '../../../support/stated.ts';
 
 function descent(name: string, claim: string): Curve {
   const loaded = stated({ assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L', claim });

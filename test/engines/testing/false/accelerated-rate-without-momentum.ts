@@ -1,5 +1,5 @@
-import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** False: the dependence on sqrt(kappa) needs acceleration. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { barzilaiBorwein } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { barzilaiBorwein } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** False: the method can cycle on a piecewise quadratic function of one variable. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** Steps 1/L leave L D^2 / (4k + 2), not the 4k + 4 that a sum from k = 0 to k suggests. */
 export default theorem({

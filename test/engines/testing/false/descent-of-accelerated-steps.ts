@@ -1,5 +1,5 @@
-import { nesterov } from '../../../../src/model/library/methods/momentum.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { nesterov } from '../../../../src/model/library/methods/momentum.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** Accelerated methods do not descend: near the minimum they overshoot. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** False: the gap is at most L/2 times the squared distance, not mu/2 times. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** Twice the mean is exceeded by a Gaussian in one dimension in 16 % of the runs. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { onlineGradientDescent } from '../../../../src/model/library/methods/online.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { onlineGradientDescent } from '../../../../src/model/library/methods/online.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** Two rounds allow 1.2 sqrt(T); it takes more to see that 1.5 is needed. */
 export default theorem({

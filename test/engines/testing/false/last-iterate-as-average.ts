@@ -1,5 +1,5 @@
-import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** The bound of the average, claimed for the last iterate: that one may be worse by log T, without noise already. */
 export default theorem({

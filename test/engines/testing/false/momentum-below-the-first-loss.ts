@@ -1,5 +1,5 @@
-import { heavyBall } from '../../../../src/model/library/methods/momentum.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { heavyBall } from '../../../../src/model/library/methods/momentum.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** True after one step and after two, where the bound is attained. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { nesterov } from '../../../../src/model/library/methods/momentum.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { nesterov } from '../../../../src/model/library/methods/momentum.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** False: Nesterov's method does not reach L D^2/(k + 1)^2, which first shows after ten steps. */
 export default theorem({

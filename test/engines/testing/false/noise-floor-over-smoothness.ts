@@ -1,5 +1,5 @@
-import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** The floor of the squared distance is eta sigma^2 / mu; here L took the place of mu. */
 export default theorem({

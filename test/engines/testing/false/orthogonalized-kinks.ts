@@ -1,5 +1,5 @@
-import { muon } from '../../../../src/model/library/methods/muon.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { muon } from '../../../../src/model/library/methods/muon.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** False: on diagonal matrices Muon is sign descent, which can fail on nonsmooth functions. */
 export default theorem({

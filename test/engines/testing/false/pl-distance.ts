@@ -1,5 +1,5 @@
-import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** PL functions have the gap shrink, not the distance to a minimizer: a valley may lead around it. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** False: the constant belongs to k + 1 steps, so the claim already fails without noise. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { proximalGradient } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { proximalGradient } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** False: the tight bound of the proximal gradient method is L D^2/(4 k), not L D^2/(4 k + 2). */
 export default theorem({

@@ -1,5 +1,5 @@
-import { saga } from '../../../../src/model/library/methods/varianceReduction.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { saga } from '../../../../src/model/library/methods/varianceReduction.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** The table of gradients has to be learned first: the rate can't be better than 1 - 1/n. */
 export default theorem({

@@ -1,5 +1,5 @@
-import { signDescent } from '../../../../src/model/library/methods/directions.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { signDescent } from '../../../../src/model/library/methods/directions.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** False: sign descent can stall between two kinks that are not aligned with the axes. */
 export default theorem({

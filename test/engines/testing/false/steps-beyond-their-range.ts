@@ -1,5 +1,5 @@
-import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /** The contraction by 1 - eta mu ends at 2/(mu + L), before the stability limit 2/L. */
 export default theorem({

@@ -1,6 +1,6 @@
 import { theorem } from 'boundlab';
 import { gradientDescent } from 'boundlab/methods';
-import { slopes } from '../slopes.js';
+import { slopes } from '../slopes.ts';
 
 /** Only the Euclidean norm of the gradient never grows: steps may turn it towards more coordinates. */
 export default theorem({

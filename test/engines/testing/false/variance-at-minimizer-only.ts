@@ -1,5 +1,5 @@
-import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
+import { stochasticGradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
 
 /**
  * Away from x* the components disagree by more than there: eta <= 1/L and a floor of eta sigma^2 / mu are for bounded

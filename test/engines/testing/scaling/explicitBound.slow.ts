@@ -1,11 +1,11 @@
 /** Tests the ratio that the search on large problems reports. */
 import { describe, expect, it } from 'vitest';
-import { testAtLargeSizes } from '../../../../src/engines/testing/scaling/explicitBound.js';
-import { effortOf } from '../../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../../src/model/simulation/run/testRunner.js';
-import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../../support/library.js';
-import { stated, type TestText } from '../../../support/stated.js';
+import { testAtLargeSizes } from '../../../../src/engines/testing/scaling/explicitBound.ts';
+import { effortOf } from '../../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../../src/model/simulation/run/testRunner.ts';
+import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../../support/library.ts';
+import { stated, type TestText } from '../../../support/stated.ts';
 
 function searchFar(text: TestText) {
   const { theorem } = stated(text);

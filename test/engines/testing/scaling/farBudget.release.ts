@@ -1,12 +1,12 @@
 /** Tests that the search at large sizes keeps to its budget. */
 
 import { expect, it } from 'vitest';
-import { abortingAfter, WORK_PER_SECOND, withBudget } from '../../../../src/common/work.js';
-import { testAtLargeSizes } from '../../../../src/engines/testing/scaling/explicitBound.js';
-import { effortOf } from '../../../../src/model/simulation/effort.js';
-import { TestRunner } from '../../../../src/model/simulation/run/testRunner.js';
-import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.js';
-import { library } from '../../../support/library.js';
+import { abortingAfter, WORK_PER_SECOND, withBudget } from '../../../../src/common/work.ts';
+import { testAtLargeSizes } from '../../../../src/engines/testing/scaling/explicitBound.ts';
+import { effortOf } from '../../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../../src/model/simulation/run/testRunner.ts';
+import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.ts';
+import { library } from '../../../support/library.ts';
 
 it('abandons a run of BFGS, whose work grows with the square of the horizon', () => {
   const id = 'second-order/bfgs-wolfe';

@@ -1,6 +1,6 @@
 /** The rules that classify a sequence of constants, on sequences with known behavior. */
 import { describe, expect, it } from 'vitest';
-import { type TrendOptions, trendOf } from '../../../../src/engines/testing/scaling/trend.js';
+import { type TrendOptions, trendOf } from '../../../../src/engines/testing/scaling/trend.ts';
 
 /** Classifies the constants at T = 4, 16, ..., 4^10, each known up to a relative error. */
 function trend(constant: (T: number) => number, options: Partial<TrendOptions> = {}, error = 0) {

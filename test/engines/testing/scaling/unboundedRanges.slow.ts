@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { check } from '../../../../src/api/check.js';
-import { type TheoremJson, theoremFromJson } from '../../../../src/model/reader/json.js';
-import { evidenceRows } from '../../../../src/output/format/evidence.js';
+import { check } from '../../../../src/api/check.ts';
+import { type TheoremJson, theoremFromJson } from '../../../../src/model/reader/json.ts';
+import { evidenceRows } from '../../../../src/output/format/evidence.ts';
 
 const checkInline = (spec: TheoremJson, quick = false) => check(theoremFromJson(spec), { quick });
 const rangeLines = (spec: TheoremJson, quick = false) =>

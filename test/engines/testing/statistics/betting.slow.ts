@@ -9,9 +9,9 @@ import {
   SpreadTest,
   TILT,
   VarianceTest,
-} from '../../../../src/engines/testing/statistics/betting.js';
-import { type Stream, stream } from '../../../../src/numerics/random.js';
-import { type LawName, laws } from './laws.js';
+} from '../../../../src/engines/testing/statistics/betting.ts';
+import { type Stream, stream } from '../../../../src/numerics/random.ts';
+import { type LawName, laws } from './laws.ts';
 
 fc.configureGlobal({ seed: 1 });
 

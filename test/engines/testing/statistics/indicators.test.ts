@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { BettingTest } from '../../../../src/engines/testing/statistics/betting.js';
-import { Tally } from '../../../../src/engines/testing/statistics/indicators.js';
-import { testCells } from '../../../../src/engines/testing/statistics/sequentialTest.js';
-import { LEVELS } from '../../../../src/model/simulation/effort.js';
-import { looks } from '../../../../src/model/simulation/samplingSchedule.js';
-import { stream } from '../../../../src/numerics/random.js';
+import { BettingTest } from '../../../../src/engines/testing/statistics/betting.ts';
+import { Tally } from '../../../../src/engines/testing/statistics/indicators.ts';
+import { testCells } from '../../../../src/engines/testing/statistics/sequentialTest.ts';
+import { LEVELS } from '../../../../src/model/simulation/effort.ts';
+import { looks } from '../../../../src/model/simulation/samplingSchedule.ts';
+import { stream } from '../../../../src/numerics/random.ts';
 
 const testProbability = (tallies: readonly Tally[]) =>
   testCells(tallies, { rho: LEVELS.default.resolution.probability });

@@ -6,20 +6,20 @@ import {
   SecondMomentTest,
   SpreadTest,
   VarianceTest,
-} from '../../../../src/engines/testing/statistics/betting.js';
-import type { MeanClaim } from '../../../../src/engines/testing/statistics/claim.js';
-import { Tally } from '../../../../src/engines/testing/statistics/indicators.js';
+} from '../../../../src/engines/testing/statistics/betting.ts';
+import type { MeanClaim } from '../../../../src/engines/testing/statistics/claim.ts';
+import { Tally } from '../../../../src/engines/testing/statistics/indicators.ts';
 import {
   clopperPearsonUpper,
   hallLower,
   hallUpper,
   provenLower,
-} from '../../../../src/engines/testing/statistics/limits.js';
-import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.js';
-import { testCells } from '../../../../src/engines/testing/statistics/sequentialTest.js';
-import { mean, tabulate } from '../../../../src/math.js';
-import { LEVELS } from '../../../../src/model/simulation/effort.js';
-import { moments } from '../../../../src/numerics/sampleMoments.js';
+} from '../../../../src/engines/testing/statistics/limits.ts';
+import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.ts';
+import { testCells } from '../../../../src/engines/testing/statistics/sequentialTest.ts';
+import { mean, tabulate } from '../../../../src/math.ts';
+import { LEVELS } from '../../../../src/model/simulation/effort.ts';
+import { moments } from '../../../../src/numerics/sampleMoments.ts';
 
 const testProbability = (tallies: readonly Tally[]) =>
   testCells(tallies, { rho: LEVELS.default.resolution.probability });

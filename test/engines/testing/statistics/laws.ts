@@ -1,6 +1,6 @@
 /** Test distributions with mean 1. */
 
-import type { Stream } from '../../../../src/numerics/random.js';
+import type { Stream } from '../../../../src/numerics/random.ts';
 
 /** Samples from a distribution on [0, infinity) with mean 1. */
 export type Law = (rng: Stream) => number;

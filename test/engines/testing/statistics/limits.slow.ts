@@ -5,10 +5,10 @@ import {
   hallLower,
   hallUpper,
   provenLower,
-} from '../../../../src/engines/testing/statistics/limits.js';
-import { stream } from '../../../../src/numerics/random.js';
-import { moments } from '../../../../src/numerics/sampleMoments.js';
-import { type LawName, laws } from './laws.js';
+} from '../../../../src/engines/testing/statistics/limits.ts';
+import { stream } from '../../../../src/numerics/random.ts';
+import { moments } from '../../../../src/numerics/sampleMoments.ts';
+import { type LawName, laws } from './laws.ts';
 
 fc.configureGlobal({ seed: 1 });
 

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { MeanClaim } from '../../../../src/engines/testing/statistics/claim.js';
-import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.js';
-import { testCells } from '../../../../src/engines/testing/statistics/sequentialTest.js';
-import { looks } from '../../../../src/model/simulation/samplingSchedule.js';
-import { type Stream, stream } from '../../../../src/numerics/random.js';
-import { type LawName, laws } from './laws.js';
+import type { MeanClaim } from '../../../../src/engines/testing/statistics/claim.ts';
+import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.ts';
+import { testCells } from '../../../../src/engines/testing/statistics/sequentialTest.ts';
+import { looks } from '../../../../src/model/simulation/samplingSchedule.ts';
+import { type Stream, stream } from '../../../../src/numerics/random.ts';
+import { type LawName, laws } from './laws.ts';
 
 fc.configureGlobal({ seed: 1 });
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.js';
-import { monitor, type TestOutcome, testCells } from '../../../../src/engines/testing/statistics/sequentialTest.js';
-import { looks } from '../../../../src/model/simulation/samplingSchedule.js';
-import { stream } from '../../../../src/numerics/random.js';
-import { type LawName, laws } from './laws.js';
+import { SampledMean } from '../../../../src/engines/testing/statistics/sampledMean.ts';
+import { monitor, type TestOutcome, testCells } from '../../../../src/engines/testing/statistics/sequentialTest.ts';
+import { looks } from '../../../../src/model/simulation/samplingSchedule.ts';
+import { stream } from '../../../../src/numerics/random.ts';
+import { type LawName, laws } from './laws.ts';
 
 /** Tests E[Y] <= 1 sequentially, with one sampled mean for each ratio of the mean to the bound. */
 function judged(

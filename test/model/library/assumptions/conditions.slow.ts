@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { directionOf } from '../../../../src/model/problems/conditions/constants.js';
-import { sample } from '../../../../src/model/problems/generators.js';
-import type { Problem } from '../../../../src/model/problems/problem.js';
-import type { ProblemSetup } from '../../../../src/model/problems/problemSetup.js';
-import { namedAssumption } from '../../../../src/model/reader/assumptions/namedAssumptions.js';
-import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.js';
-import { allFacts } from '../../../../src/model/simulation/setup/registry.js';
-import { stream } from '../../../../src/numerics/random.js';
-import { library } from '../../../support/library.js';
+import { directionOf } from '../../../../src/model/problems/conditions/constants.ts';
+import { sample } from '../../../../src/model/problems/generators.ts';
+import type { Problem } from '../../../../src/model/problems/problem.ts';
+import type { ProblemSetup } from '../../../../src/model/problems/problemSetup.ts';
+import { namedAssumption } from '../../../../src/model/reader/assumptions/namedAssumptions.ts';
+import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.ts';
+import { allFacts } from '../../../../src/model/simulation/setup/registry.ts';
+import { stream } from '../../../../src/numerics/random.ts';
+import { library } from '../../../support/library.ts';
 
 const written = Object.entries(library.assumptions).flatMap(([name, { holds, constants = [] }]) =>
   holds ? [{ name, holds, constants }] : [],

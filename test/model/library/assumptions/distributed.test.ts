@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { identity } from '../../../../scenarios/compressors/identity.js';
-import { qsgd } from '../../../../scenarios/compressors/qsgd.js';
-import { randomK, scaledRandomK } from '../../../../scenarios/compressors/random-k.js';
-import { scaledSign } from '../../../../scenarios/compressors/scaled-sign.js';
-import { topK } from '../../../../scenarios/compressors/top-k.js';
-import { isotropicQuadratic } from '../../../../scenarios/distributed/isotropic.js';
-import { pulledQuadratics } from '../../../../scenarios/distributed/pulled-quadratics.js';
-import { quadratics } from '../../../../scenarios/distributed/quadratics.js';
-import { ring } from '../../../../scenarios/networks/ring.js';
-import { swap } from '../../../../scenarios/networks/swap.js';
-import { contraction, unbiasedCompressor } from '../../../../src/model/library/assumptions/compressor.js';
-import { isotropic, meanSquaredSmooth, quadraticForm } from '../../../../src/model/library/assumptions/distributed.js';
-import { doublyStochastic, mixing } from '../../../../src/model/library/assumptions/network.js';
-import type { Assumption } from '../../../../src/model/problems/assumption.js';
-import { sample } from '../../../../src/model/problems/generators.js';
-import type { ProblemSetup } from '../../../../src/model/problems/problemSetup.js';
-import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.js';
-import { stream } from '../../../../src/numerics/random.js';
+import { identity } from '../../../../scenarios/compressors/identity.ts';
+import { qsgd } from '../../../../scenarios/compressors/qsgd.ts';
+import { randomK, scaledRandomK } from '../../../../scenarios/compressors/random-k.ts';
+import { scaledSign } from '../../../../scenarios/compressors/scaled-sign.ts';
+import { topK } from '../../../../scenarios/compressors/top-k.ts';
+import { isotropicQuadratic } from '../../../../scenarios/distributed/isotropic.ts';
+import { pulledQuadratics } from '../../../../scenarios/distributed/pulled-quadratics.ts';
+import { quadratics } from '../../../../scenarios/distributed/quadratics.ts';
+import { ring } from '../../../../scenarios/networks/ring.ts';
+import { swap } from '../../../../scenarios/networks/swap.ts';
+import { contraction, unbiasedCompressor } from '../../../../src/model/library/assumptions/compressor.ts';
+import { isotropic, meanSquaredSmooth, quadraticForm } from '../../../../src/model/library/assumptions/distributed.ts';
+import { doublyStochastic, mixing } from '../../../../src/model/library/assumptions/network.ts';
+import type { Assumption } from '../../../../src/model/problems/assumption.ts';
+import { sample } from '../../../../src/model/problems/generators.ts';
+import type { ProblemSetup } from '../../../../src/model/problems/problemSetup.ts';
+import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.ts';
+import { stream } from '../../../../src/numerics/random.ts';
 
 const found = (
   assumption: Assumption,

@@ -1,8 +1,8 @@
 /** Tests that an implication between assumptions gives the best constant. An audit would accept a looser one. */
 import { expect, it } from 'vitest';
-import { assumptions } from '../../../../src/model/library/assumptions.js';
-import { allFacts } from '../../../../src/model/simulation/setup/registry.js';
-import { library } from '../../../support/library.js';
+import { assumptions } from '../../../../src/model/library/assumptions.ts';
+import { allFacts } from '../../../../src/model/simulation/setup/registry.ts';
+import { library } from '../../../support/library.ts';
 
 /** The constants of the premises, in their order. */
 const GIVEN = [4, 10, 14];

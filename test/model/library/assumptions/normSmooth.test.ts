@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { matrixCosines } from '../../../../scenarios/matrices/matrix-cosines.js';
-import { saturatingDistance } from '../../../../scenarios/matrices/saturating-distance.js';
-import { NORMS } from '../../../../scenarios/shared/functions/unitBalls.js';
-import { normSmooth } from '../../../../src/model/library/assumptions/normSmooth.js';
-import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.js';
-import { stream } from '../../../../src/numerics/random.js';
+import { matrixCosines } from '../../../../scenarios/matrices/matrix-cosines.ts';
+import { saturatingDistance } from '../../../../scenarios/matrices/saturating-distance.ts';
+import { NORMS } from '../../../../scenarios/shared/functions/unitBalls.ts';
+import { normSmooth } from '../../../../src/model/library/assumptions/normSmooth.ts';
+import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.ts';
+import { stream } from '../../../../src/numerics/random.ts';
 
 describe('the audit of smoothness in a norm', () => {
   const target = [

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { reflectedAbsoluteValues } from '../../../../scenarios/operators/nonexpansive-maps.js';
-import { normalPair, stronglyMonotoneField } from '../../../../scenarios/operators/normal-operators.js';
-import { separableLasso } from '../../../../scenarios/strongly-convex/separable-lasso.js';
-import { splittable } from '../../../../src/model/library/assumptions/composite.js';
+import { reflectedAbsoluteValues } from '../../../../scenarios/operators/nonexpansive-maps.ts';
+import { normalPair, stronglyMonotoneField } from '../../../../scenarios/operators/normal-operators.ts';
+import { separableLasso } from '../../../../scenarios/strongly-convex/separable-lasso.ts';
+import { splittable } from '../../../../src/model/library/assumptions/composite.ts';
 import {
   cocoercive,
   fixedPoint,
@@ -12,10 +12,10 @@ import {
   resolvable,
   stronglyMonotone,
   zero,
-} from '../../../../src/model/library/assumptions/operators.js';
-import type { Operator, Problem } from '../../../../src/model/problems/problem.js';
-import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.js';
-import { stream } from '../../../../src/numerics/random.js';
+} from '../../../../src/model/library/assumptions/operators.ts';
+import type { Operator, Problem } from '../../../../src/model/problems/problem.ts';
+import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.ts';
+import { stream } from '../../../../src/numerics/random.ts';
 
 const random = () => stream('audits');
 /** One plane, multiplied by 3 + 4i: mu = 3, L = 5, beta = 3/25. */

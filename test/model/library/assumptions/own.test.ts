@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { worstCase } from '../../../../src/engines/pep/worstCase.js';
-import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
-import { assumption } from '../../../../src/model/problems/assumption.js';
-import { implication } from '../../../../src/model/problems/facts.js';
-import { diagonalQuadratic } from '../../../../src/model/problems/functions/diagonalQuadratic.js';
-import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.js';
-import { stream } from '../../../../src/numerics/random.js';
-import { library } from '../../../support/library.js';
-import { stated } from '../../../support/stated.js';
+import { worstCase } from '../../../../src/engines/pep/worstCase.ts';
+import { gradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { assumption } from '../../../../src/model/problems/assumption.ts';
+import { implication } from '../../../../src/model/problems/facts.ts';
+import { diagonalQuadratic } from '../../../../src/model/problems/functions/diagonalQuadratic.ts';
+import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.ts';
+import { stream } from '../../../../src/numerics/random.ts';
+import { library } from '../../../support/library.ts';
+import { stated } from '../../../support/stated.ts';
 
 const gentle = (source?: string) =>
   assumption({

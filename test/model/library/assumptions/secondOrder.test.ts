@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { cubicWell } from '../../../../scenarios/second-order/cubic-well.js';
-import { lessard } from '../../../../scenarios/strongly-convex/lessard.js';
+import { cubicWell } from '../../../../scenarios/second-order/cubic-well.ts';
+import { lessard } from '../../../../scenarios/strongly-convex/lessard.ts';
 import {
   hessianLipschitz,
   nondegenerateMinimizer,
   twiceDifferentiable,
-} from '../../../../src/model/library/assumptions/secondOrder.js';
-import { threeSlopes } from '../../../../src/model/library/assumptions/threeSlopes.js';
-import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.js';
-import { stream } from '../../../../src/numerics/random.js';
+} from '../../../../src/model/library/assumptions/secondOrder.ts';
+import { threeSlopes } from '../../../../src/model/library/assumptions/threeSlopes.ts';
+import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.ts';
+import { stream } from '../../../../src/numerics/random.ts';
 
 const well = cubicWell.build({ curvatures: [2, 3], M: 1, start: [0.3, 0.2] });
 const random = () => stream('audits');

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { boxLeastSquares } from '../../../../scenarios/convex/box-least-squares.js';
-import { squareOnSimplex } from '../../../../scenarios/convex/square-on-simplex.js';
-import { linearlyMinimizable } from '../../../../src/model/library/assumptions/composite.js';
-import type { Problem } from '../../../../src/model/problems/problem.js';
-import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.js';
-import { stream } from '../../../../src/numerics/random.js';
+import { boxLeastSquares } from '../../../../scenarios/convex/box-least-squares.ts';
+import { squareOnSimplex } from '../../../../scenarios/convex/square-on-simplex.ts';
+import { linearlyMinimizable } from '../../../../src/model/library/assumptions/composite.ts';
+import type { Problem } from '../../../../src/model/problems/problem.ts';
+import { testAssumption } from '../../../../src/model/simulation/cases/validateScenario.ts';
+import { stream } from '../../../../src/numerics/random.ts';
 
 const random = () => stream('audits');
 const box = boxLeastSquares.build({

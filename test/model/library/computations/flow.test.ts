@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { flow } from '../../../../src/model/library/computations/flow.js';
+import { flow } from '../../../../src/model/library/computations/flow.ts';
 
 describe('flow', () => {
   it('turns once in a circle, and grows exponentially', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { activations, layers, randomWeights } from '../../../../src/model/library/computations/layers.js';
-import { apply, applyTransposed, norm } from '../../../../src/model/library/computations/matrices.js';
-import { addScaled, dot, type Rows } from '../../../../src/model/library/computations/vectors.js';
-import { stream } from '../../../../src/numerics/random.js';
+import { activations, layers, randomWeights } from '../../../../src/model/library/computations/layers.ts';
+import { apply, applyTransposed, norm } from '../../../../src/model/library/computations/matrices.ts';
+import { addScaled, dot, type Rows } from '../../../../src/model/library/computations/vectors.ts';
+import { stream } from '../../../../src/numerics/random.ts';
 
 const random = stream('layers');
 const weights = randomWeights([3, 4, 2], random, { variance: (fanIn) => 1 / fanIn });

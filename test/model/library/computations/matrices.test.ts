@@ -7,15 +7,15 @@ import {
   inverse,
   norm,
   plusRows,
-} from '../../../../src/model/library/computations/matrices.js';
-import { normalMean } from '../../../../src/model/library/computations/normalMean.js';
+} from '../../../../src/model/library/computations/matrices.ts';
+import { normalMean } from '../../../../src/model/library/computations/normalMean.ts';
 import {
   gaussianExpectation,
   outcomes,
   rademacherExpectation,
-} from '../../../../src/model/library/computations/outcomes.js';
-import { addScaled, product, transpose } from '../../../../src/model/library/computations/vectors.js';
-import { sum } from '../../../../src/numerics/means.js';
+} from '../../../../src/model/library/computations/outcomes.ts';
+import { addScaled, product, transpose } from '../../../../src/model/library/computations/vectors.ts';
+import { sum } from '../../../../src/numerics/means.ts';
 
 const entry = fc.integer({ min: -4, max: 4 });
 const matrix = (rows: number, columns: number) =>

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { activations, layers } from '../../../../src/model/library/computations/layers.js';
-import { flatten, networkGradient, runMethod, unflatten } from '../../../../src/model/library/computations/training.js';
-import { adam, adamW } from '../../../../src/model/library/methods/adaptive.js';
-import { decayedGradientDescent, gradientDescent } from '../../../../src/model/library/methods/gradientSteps.js';
+import { activations, layers } from '../../../../src/model/library/computations/layers.ts';
+import { flatten, networkGradient, runMethod, unflatten } from '../../../../src/model/library/computations/training.ts';
+import { adam, adamW } from '../../../../src/model/library/methods/adaptive.ts';
+import { decayedGradientDescent, gradientDescent } from '../../../../src/model/library/methods/gradientSteps.ts';
 
 const bowl = (w: readonly number[]): number[] => w.map((wi) => wi);
 

@@ -1,16 +1,16 @@
 /** Compares the built-in measures and constants with values that were computed by hand. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { on } from '../../../../src/model/definitions/caseSpec.js';
-import * as measures from '../../../../src/model/library/measures/index.generated.js';
-import { preciseField } from '../../../../src/model/simulation/arithmetics.js';
-import { buildSetup } from '../../../../src/model/simulation/setup/buildSetup.js';
-import { resolveDeclaredCase } from '../../../../src/model/simulation/setup/declaredCase.js';
-import { constantsOf } from '../../../../src/model/simulation/setup/symbolValues.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
-import { quadratic } from '../../../../src/scenarios.js';
-import { sides } from '../../../support/claimSides.js';
-import { stated } from '../../../support/stated.js';
+import { on } from '../../../../src/model/definitions/caseSpec.ts';
+import * as measures from '../../../../src/model/library/measures/index.generated.ts';
+import { preciseField } from '../../../../src/model/simulation/arithmetics.ts';
+import { buildSetup } from '../../../../src/model/simulation/setup/buildSetup.ts';
+import { resolveDeclaredCase } from '../../../../src/model/simulation/setup/declaredCase.ts';
+import { constantsOf } from '../../../../src/model/simulation/setup/symbolValues.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
+import { quadratic } from '../../../../src/scenarios.ts';
+import { sides } from '../../../support/claimSides.ts';
+import { stated } from '../../../support/stated.ts';
 
 // The iterates are (4, 3), (2, -3/2) and (1, 3/4). Their gradients are (8, 18), (4, -9) and (2, 9/2).
 const RUN = on(quadratic({ spectrum: [2, 6], start: [4, 3] }), { T: 2 });

@@ -1,17 +1,17 @@
 import * as fc from 'fast-check';
 import { describe, it } from 'vitest';
-import { linearOnBox } from '../../../../scenarios/online/linear-on-box.js';
-import { literal } from '../../../../src/language/ir/build.js';
-import { gradientHistory } from '../../../../src/model/library/measures/gradients.js';
-import { regret } from '../../../../src/model/library/measures/regret.js';
-import { onlineAdaGrad } from '../../../../src/model/library/methods/adaptive.js';
-import { methodParameters } from '../../../../src/model/simulation/run/methodParameters.js';
-import { trajectory } from '../../../../src/model/simulation/run/trajectory.js';
-import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.js';
-import { sharedArena } from '../../../../src/numerics/arena.js';
-import { seededStreams } from '../../../../src/numerics/random.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
-import { expectClose } from '../../../support/expectClose.js';
+import { linearOnBox } from '../../../../scenarios/online/linear-on-box.ts';
+import { literal } from '../../../../src/language/ir/build.ts';
+import { gradientHistory } from '../../../../src/model/library/measures/gradients.ts';
+import { regret } from '../../../../src/model/library/measures/regret.ts';
+import { onlineAdaGrad } from '../../../../src/model/library/methods/adaptive.ts';
+import { methodParameters } from '../../../../src/model/simulation/run/methodParameters.ts';
+import { trajectory } from '../../../../src/model/simulation/run/trajectory.ts';
+import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.ts';
+import { sharedArena } from '../../../../src/numerics/arena.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
+import { expectClose } from '../../../support/expectClose.ts';
 
 describe('regret and gradientHistory', () => {
   it('agree with a direct simulation of AdaGrad on an interval', async () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { diagonalQuadratic } from '../../../../src/model/problems/functions/diagonalQuadratic.js';
-import { measure } from '../../../../src/model/simulation/define/defineMeasure.js';
-import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.js';
-import { sharedArena } from '../../../../src/numerics/arena.js';
-import { seededStreams } from '../../../../src/numerics/random.js';
+import { diagonalQuadratic } from '../../../../src/model/problems/functions/diagonalQuadratic.ts';
+import { measure } from '../../../../src/model/simulation/define/defineMeasure.ts';
+import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.ts';
+import { sharedArena } from '../../../../src/numerics/arena.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
 
 const POINTS = [
   [3, -1],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { runMethod } from '../../../../src/model/library/computations/training.js';
-import { roundRobinSgd } from '../../../../src/model/library/methods/local.js';
+import { runMethod } from '../../../../src/model/library/computations/training.ts';
+import { roundRobinSgd } from '../../../../src/model/library/methods/local.ts';
 
 /** x^2/2 */
 const bowl = (x: readonly number[]): number[] => [...x];

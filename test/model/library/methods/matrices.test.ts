@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { distanceToMatrix } from '../../../../scenarios/matrices/distance-to-matrix.js';
-import { linearNetwork } from '../../../../scenarios/matrices/linear-network.js';
-import type { Method } from '../../../../src/model/definitions/method.js';
-import { bindMethod } from '../../../../src/model/definitions/method.js';
-import { adafactor } from '../../../../src/model/library/methods/adafactor.js';
-import { adam } from '../../../../src/model/library/methods/adaptive.js';
-import { signDescent, steepestDirection } from '../../../../src/model/library/methods/directions.js';
-import { muon, nesterovMuon, newtonSchulzMuon } from '../../../../src/model/library/methods/muon.js';
-import { shampoo } from '../../../../src/model/library/methods/shampoo.js';
-import { eagerSoap } from '../../../../src/model/library/methods/soap.js';
-import { sample } from '../../../../src/model/problems/generators.js';
-import type { Problem } from '../../../../src/model/problems/problem.js';
-import { methodParameters } from '../../../../src/model/simulation/run/methodParameters.js';
-import { interpretField } from '../../../../src/model/simulation/setup/interpret.js';
-import { precise } from '../../../../src/numerics/arithmetic.js';
-import { seededStreams } from '../../../../src/numerics/random.js';
-import type { Field } from '../../../../src/numerics/spaces/space.js';
+import { distanceToMatrix } from '../../../../scenarios/matrices/distance-to-matrix.ts';
+import { linearNetwork } from '../../../../scenarios/matrices/linear-network.ts';
+import type { Method } from '../../../../src/model/definitions/method.ts';
+import { bindMethod } from '../../../../src/model/definitions/method.ts';
+import { adafactor } from '../../../../src/model/library/methods/adafactor.ts';
+import { adam } from '../../../../src/model/library/methods/adaptive.ts';
+import { signDescent, steepestDirection } from '../../../../src/model/library/methods/directions.ts';
+import { muon, nesterovMuon, newtonSchulzMuon } from '../../../../src/model/library/methods/muon.ts';
+import { shampoo } from '../../../../src/model/library/methods/shampoo.ts';
+import { eagerSoap } from '../../../../src/model/library/methods/soap.ts';
+import { sample } from '../../../../src/model/problems/generators.ts';
+import type { Problem } from '../../../../src/model/problems/problem.ts';
+import { methodParameters } from '../../../../src/model/simulation/run/methodParameters.ts';
+import { interpretField } from '../../../../src/model/simulation/setup/interpret.ts';
+import { precise } from '../../../../src/numerics/arithmetic.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
+import type { Field } from '../../../../src/numerics/spaces/space.ts';
 
 const A = precise as unknown as Field;
 

@@ -1,28 +1,28 @@
 import { describe, expect, it } from 'vitest';
-import { rotation } from '../../../../scenarios/operators/nonexpansive-maps.js';
-import { normalPair, rotationField } from '../../../../scenarios/operators/normal-operators.js';
-import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.js';
-import { separableLasso } from '../../../../scenarios/strongly-convex/separable-lasso.js';
-import type { Method } from '../../../../src/model/definitions/method.js';
-import { bindMethod } from '../../../../src/model/definitions/method.js';
-import { distance, fixedPointResidual } from '../../../../src/model/library/measures/distances.js';
-import { gap } from '../../../../src/model/library/measures/gaps.js';
-import { greedyFirstOrder } from '../../../../src/model/library/methods/greedyFirstOrder.js';
-import { conjugateGradient } from '../../../../src/model/library/methods/momentum.js';
+import { rotation } from '../../../../scenarios/operators/nonexpansive-maps.ts';
+import { normalPair, rotationField } from '../../../../scenarios/operators/normal-operators.ts';
+import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.ts';
+import { separableLasso } from '../../../../scenarios/strongly-convex/separable-lasso.ts';
+import type { Method } from '../../../../src/model/definitions/method.ts';
+import { bindMethod } from '../../../../src/model/definitions/method.ts';
+import { distance, fixedPointResidual } from '../../../../src/model/library/measures/distances.ts';
+import { gap } from '../../../../src/model/library/measures/gaps.ts';
+import { greedyFirstOrder } from '../../../../src/model/library/methods/greedyFirstOrder.ts';
+import { conjugateGradient } from '../../../../src/model/library/methods/momentum.ts';
 import {
   douglasRachford,
   extragradient,
   halpern,
   krasnoselskiiMann,
-} from '../../../../src/model/library/methods/operators.js';
-import type { Problem } from '../../../../src/model/problems/problem.js';
-import { methodParameters } from '../../../../src/model/simulation/run/methodParameters.js';
-import { trajectory } from '../../../../src/model/simulation/run/trajectory.js';
-import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.js';
-import { sharedArena } from '../../../../src/numerics/arena.js';
-import { seededStreams } from '../../../../src/numerics/random.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
-import type { Scalar } from '../../../../src/numerics/spaces/space.js';
+} from '../../../../src/model/library/methods/operators.ts';
+import type { Problem } from '../../../../src/model/problems/problem.ts';
+import { methodParameters } from '../../../../src/model/simulation/run/methodParameters.ts';
+import { trajectory } from '../../../../src/model/simulation/run/trajectory.ts';
+import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.ts';
+import { sharedArena } from '../../../../src/numerics/arena.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
+import type { Scalar } from '../../../../src/numerics/spaces/space.ts';
 
 /** What a measure reads at k = 0, ..., steps. */
 function values(

@@ -3,17 +3,17 @@
  * definitions.
  */
 import { describe, expect, it } from 'vitest';
-import { tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.js';
-import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.js';
-import { auditedExperiment } from '../../../../src/api/experiments/declaredExperiments.js';
-import { runSweep } from '../../../../src/engines/reproduce/record/sweep.js';
-import * as math from '../../../../src/math.js';
-import { type CaseInput, on } from '../../../../src/model/definitions/caseSpec.js';
-import { barzilaiBorwein } from '../../../../src/model/library/methods/gradientSteps.js';
-import { conjugateGradient } from '../../../../src/model/library/methods/momentum.js';
-import { saga, svrg } from '../../../../src/model/library/methods/varianceReduction.js';
-import { pseudoInverse } from '../../../support/pseudoInverse.js';
-import { number, run } from './run.js';
+import { tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.ts';
+import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.ts';
+import { auditedExperiment } from '../../../../src/api/experiments/declaredExperiments.ts';
+import { runSweep } from '../../../../src/engines/reproduce/record/sweep.ts';
+import * as math from '../../../../src/math.ts';
+import { type CaseInput, on } from '../../../../src/model/definitions/caseSpec.ts';
+import { barzilaiBorwein } from '../../../../src/model/library/methods/gradientSteps.ts';
+import { conjugateGradient } from '../../../../src/model/library/methods/momentum.ts';
+import { saga, svrg } from '../../../../src/model/library/methods/varianceReduction.ts';
+import { pseudoInverse } from '../../../support/pseudoInverse.ts';
+import { number, run } from './run.ts';
 
 const { addScaled, apply, applyTransposed, dot, mean, norm, product, rows, transpose } = math;
 

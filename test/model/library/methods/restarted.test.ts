@@ -1,10 +1,10 @@
 /** The restart rules never apply on a convex function, so they are tested on a sum of cosines. */
 import { expect, it } from 'vitest';
-import { auditedExperiment } from '../../../../src/api/experiments/declaredExperiments.js';
-import { on } from '../../../../src/index.js';
-import { addScaled, dot, norm, sum } from '../../../../src/math.js';
-import { cosineWaves, dentedParabola } from '../../../../src/scenarios.js';
-import { iteratesOf } from '../../../engines/reproduce/runClass.js';
+import { auditedExperiment } from '../../../../src/api/experiments/declaredExperiments.ts';
+import { on } from '../../../../src/index.ts';
+import { addScaled, dot, norm, sum } from '../../../../src/math.ts';
+import { cosineWaves, dentedParabola } from '../../../../src/scenarios.ts';
+import { iteratesOf } from '../../../engines/reproduce/runClass.ts';
 
 const weights = [1, 1, 0.7, 0.2];
 const problem = cosineWaves({ weights, start: [0.6, 3.1, 2.1, 1.2] });

@@ -1,10 +1,10 @@
-import type { Method } from '../../../../src/model/definitions/method.js';
-import type { Noise, Problem } from '../../../../src/model/problems/problem.js';
-import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.js';
-import { sharedArena } from '../../../../src/numerics/arena.js';
-import { seededStreams } from '../../../../src/numerics/random.js';
-import type { Scalar, Vector } from '../../../../src/numerics/spaces/space.js';
-import { given } from '../../../support/given.js';
+import type { Method } from '../../../../src/model/definitions/method.ts';
+import type { Noise, Problem } from '../../../../src/model/problems/problem.ts';
+import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.ts';
+import { sharedArena } from '../../../../src/numerics/arena.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
+import type { Scalar, Vector } from '../../../../src/numerics/spaces/space.ts';
+import { given } from '../../../support/given.ts';
 
 export const number = (x: number): Scalar => x as unknown as Scalar;
 

@@ -1,12 +1,12 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { coveringQuadratics } from '../../../../scenarios/finite-sum/interpolating-quadratics.js';
-import { tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.js';
-import { gaussian } from '../../../../scenarios/noise/gaussian.js';
-import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.js';
-import type { Method } from '../../../../src/model/definitions/method.js';
-import { adaGradNorm } from '../../../../src/model/library/methods/adaptive.js';
-import { signSgd } from '../../../../src/model/library/methods/directions.js';
+import { coveringQuadratics } from '../../../../scenarios/finite-sum/interpolating-quadratics.ts';
+import { tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.ts';
+import { gaussian } from '../../../../scenarios/noise/gaussian.ts';
+import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.ts';
+import type { Method } from '../../../../src/model/definitions/method.ts';
+import { adaGradNorm } from '../../../../src/model/library/methods/adaptive.ts';
+import { signSgd } from '../../../../src/model/library/methods/directions.ts';
 import {
   clippedSgd,
   gradientDescent,
@@ -14,7 +14,7 @@ import {
   stochasticGradientDescent,
   stochasticLineSearch,
   stochasticPolyak,
-} from '../../../../src/model/library/methods/gradientSteps.js';
+} from '../../../../src/model/library/methods/gradientSteps.ts';
 import {
   heavyBall,
   lookahead,
@@ -23,8 +23,8 @@ import {
   stochasticHeavyBall,
   stochasticNesterov,
   stochasticScheduleFree,
-} from '../../../../src/model/library/methods/momentum.js';
-import { randomReshuffling } from '../../../../src/model/library/methods/randomReshuffling.js';
+} from '../../../../src/model/library/methods/momentum.ts';
+import { randomReshuffling } from '../../../../src/model/library/methods/randomReshuffling.ts';
 import {
   looplessSvrg,
   nonAdaptiveStorm,
@@ -32,9 +32,9 @@ import {
   sag,
   saga,
   spider,
-} from '../../../../src/model/library/methods/varianceReduction.js';
-import { expectClose } from '../../../support/expectClose.js';
-import { number, run } from './run.js';
+} from '../../../../src/model/library/methods/varianceReduction.ts';
+import { expectClose } from '../../../support/expectClose.ts';
+import { number, run } from './run.ts';
 
 const always = (x: number) => () => number(x);
 const bowl = quadratic.build({ spectrum: [1, 0.25], start: [3, -2] });

@@ -1,8 +1,8 @@
 /** Compares the learning-rate schedules with values that are computed by hand. */
 import { expect, it } from 'vitest';
-import { parseFormula } from '../../../../src/language/check/formula.js';
-import { evaluate } from '../../../../src/language/ir/formula.js';
-import * as schedules from '../../../../src/model/library/schedules.js';
+import { parseFormula } from '../../../../src/language/check/formula.ts';
+import { evaluate } from '../../../../src/language/ir/formula.ts';
+import * as schedules from '../../../../src/model/library/schedules.ts';
 
 /** A sum shows missing parentheses. Its value is 8. */
 const PEAK = '3 + 5';

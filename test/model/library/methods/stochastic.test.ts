@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { rememberedQuadratics, tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.js';
-import { relativeError } from '../../../../scenarios/noise/gradient-error.js';
-import { linearOnBox } from '../../../../scenarios/online/linear-on-box.js';
-import { reddiLosses } from '../../../../scenarios/online/reddi-losses.js';
-import { coordinateQuadratic } from '../../../../scenarios/strongly-convex/coordinate-quadratic.js';
-import { dominatedQuadratic } from '../../../../scenarios/strongly-convex/dominated-quadratic.js';
-import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.js';
-import { onlineAdam } from '../../../../src/model/library/methods/adaptive.js';
+import { rememberedQuadratics, tiltedQuadratics } from '../../../../scenarios/finite-sum/tilted-quadratics.ts';
+import { relativeError } from '../../../../scenarios/noise/gradient-error.ts';
+import { linearOnBox } from '../../../../scenarios/online/linear-on-box.ts';
+import { reddiLosses } from '../../../../scenarios/online/reddi-losses.ts';
+import { coordinateQuadratic } from '../../../../scenarios/strongly-convex/coordinate-quadratic.ts';
+import { dominatedQuadratic } from '../../../../scenarios/strongly-convex/dominated-quadratic.ts';
+import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.ts';
+import { onlineAdam } from '../../../../src/model/library/methods/adaptive.ts';
 import {
   polyakGradientDescent,
   randomCoordinateDescent,
   sharpnessAwareMinimization,
-} from '../../../../src/model/library/methods/gradientSteps.js';
-import { inexactGradientDescent, inexactSteepestDescent } from '../../../../src/model/library/methods/inexact.js';
-import { onlineGradientDescent } from '../../../../src/model/library/methods/online.js';
-import { saga, sagaFromMemory } from '../../../../src/model/library/methods/varianceReduction.js';
-import { expectClose } from '../../../support/expectClose.js';
-import { number, run } from './run.js';
+} from '../../../../src/model/library/methods/gradientSteps.ts';
+import { inexactGradientDescent, inexactSteepestDescent } from '../../../../src/model/library/methods/inexact.ts';
+import { onlineGradientDescent } from '../../../../src/model/library/methods/online.ts';
+import { saga, sagaFromMemory } from '../../../../src/model/library/methods/varianceReduction.ts';
+import { expectClose } from '../../../support/expectClose.ts';
+import { number, run } from './run.ts';
 
 describe('saga', () => {
   it('starts with a gradient step, its table being exact, and converges where components disagree', () => {

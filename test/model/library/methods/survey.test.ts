@@ -1,14 +1,14 @@
 /** Tests special cases of the survey's methods that are written as code. test/survey/methods compares whole runs. */
 import { Matrix } from 'ml-matrix';
 import { expect, it } from 'vitest';
-import type { Method } from '../../../../src/model/definitions/method.js';
-import { adjacentLeaderSgd, matcha } from '../../../../src/model/library/methods/changingLinks.js';
-import { grawa } from '../../../../src/model/library/methods/grawa.js';
-import { iterates } from '../../../../src/model/library/methods/iterates.js';
-import { lbfgs } from '../../../../src/model/library/methods/lbfgs.js';
-import { seededStreams } from '../../../../src/numerics/random.js';
-import { fieldSpace } from '../../../../src/numerics/spaces/field.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
+import type { Method } from '../../../../src/model/definitions/method.ts';
+import { adjacentLeaderSgd, matcha } from '../../../../src/model/library/methods/changingLinks.ts';
+import { grawa } from '../../../../src/model/library/methods/grawa.ts';
+import { iterates } from '../../../../src/model/library/methods/iterates.ts';
+import { lbfgs } from '../../../../src/model/library/methods/lbfgs.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
+import { fieldSpace } from '../../../../src/numerics/spaces/field.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
 
 const close = (values: readonly number[]) => values.map((value) => expect.closeTo(value, 10));
 

@@ -1,7 +1,7 @@
 /** Tests the step of Newton's method with cubic regularization. */
 import { expect, it } from 'vitest';
-import { regularizedStep } from '../../../../src/model/problems/functions/cubic.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
+import { regularizedStep } from '../../../../src/model/problems/functions/cubic.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
 
 it.each([1e-60, 1e-120, 1e-155, 1e-161, 1e-200])('is the Newton step for a gradient of size %d', (size) => {
   const { of, toNumber } = floatField;

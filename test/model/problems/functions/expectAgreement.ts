@@ -1,11 +1,11 @@
 /** Compares the implementations of an objective in float64 and in 60 digits. */
 
-import type { Objective } from '../../../../src/model/problems/problem.js';
-import { precise } from '../../../../src/numerics/arithmetic.js';
-import { plainKernels } from '../../../../src/numerics/kernels.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../../src/numerics/spaces/space.js';
-import { expectClose } from '../../../support/expectClose.js';
+import type { Objective } from '../../../../src/model/problems/problem.ts';
+import { precise } from '../../../../src/numerics/arithmetic.ts';
+import { plainKernels } from '../../../../src/numerics/kernels.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../../src/numerics/spaces/space.ts';
+import { expectClose } from '../../../support/expectClose.ts';
 
 const A = precise as unknown as Field;
 /**

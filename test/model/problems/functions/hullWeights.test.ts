@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { hullWeights } from '../../../../scenarios/shared/functions/hullWeights.js';
-import { combination, difference, dot } from '../../../../src/model/problems/functions/fieldVectors.js';
-import { precise } from '../../../../src/numerics/arithmetic.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../../src/numerics/spaces/space.js';
+import { hullWeights } from '../../../../scenarios/shared/functions/hullWeights.ts';
+import { combination, difference, dot } from '../../../../src/model/problems/functions/fieldVectors.ts';
+import { precise } from '../../../../src/numerics/arithmetic.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../../src/numerics/spaces/space.ts';
 
 const many = precise as unknown as Field;
 /** Small integers produce affinely dependent points and ties, which are hard for an active-set method. */

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { logCosh } from '../../../../scenarios/shared/functions/logCosh.js';
+import { logCosh } from '../../../../scenarios/shared/functions/logCosh.ts';
 import {
   absolute,
   absolutePower,
@@ -16,10 +16,10 @@ import {
   quartic,
   square,
   wavySquare,
-} from '../../../../src/model/problems/functions/links.js';
-import { separable } from '../../../../src/model/problems/functions/ridges.js';
-import { stream } from '../../../../src/numerics/random.js';
-import { expectAgreement } from './expectAgreement.js';
+} from '../../../../src/model/problems/functions/links.ts';
+import { separable } from '../../../../src/model/problems/functions/ridges.ts';
+import { stream } from '../../../../src/numerics/random.ts';
+import { expectAgreement } from './expectAgreement.ts';
 
 const links: Record<string, (parameter: number) => Link> = {
   square: () => square,

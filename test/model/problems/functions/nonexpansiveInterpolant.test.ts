@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nonexpansiveInterpolant } from '../../../../scenarios/shared/functions/nonexpansiveInterpolant.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
-import type { Scalar } from '../../../../src/numerics/spaces/space.js';
+import { nonexpansiveInterpolant } from '../../../../scenarios/shared/functions/nonexpansiveInterpolant.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
+import type { Scalar } from '../../../../src/numerics/spaces/space.ts';
 
 const coordinate = fc.double({ min: -5, max: 5, noNaN: true });
 const point = fc.tuple(coordinate, coordinate);

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parabolicHull } from '../../../../scenarios/shared/functions/parabolicHull.js';
-import { plainKernels } from '../../../../src/numerics/kernels.js';
+import { parabolicHull } from '../../../../scenarios/shared/functions/parabolicHull.ts';
+import { plainKernels } from '../../../../src/numerics/kernels.ts';
 
 const number = fc.integer({ min: -300, max: 300 }).map((i) => i / 100);
 const point = fc.tuple(number, number).map((x) => [...x]);

@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { maxOfAffineProximal, polytope } from '../../../../scenarios/shared/functions/polyhedra.js';
-import { floatField as A } from '../../../../src/numerics/spaces/float64.js';
-import type { Scalar } from '../../../../src/numerics/spaces/space.js';
+import { maxOfAffineProximal, polytope } from '../../../../scenarios/shared/functions/polyhedra.ts';
+import { floatField as A } from '../../../../src/numerics/spaces/float64.ts';
+import type { Scalar } from '../../../../src/numerics/spaces/space.ts';
 
 const number = fc.integer({ min: -300, max: 300 }).map((i) => i / 100);
 const point = fc.tuple(number, number).map((x) => [...x]);

@@ -1,14 +1,14 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { absoluteQuadratic } from '../../../../scenarios/weakly-convex/absolute-quadratic.js';
-import { minimaxConcavePenalty } from '../../../../scenarios/weakly-convex/minimax-concave-penalty.js';
-import { l1Norm } from '../../../../src/model/problems/functions/l1Norm.js';
-import { boxSet } from '../../../../src/model/problems/functions/sets.js';
-import type { Problem, Proximal } from '../../../../src/model/problems/problem.js';
-import { precise } from '../../../../src/numerics/arithmetic.js';
-import { plainKernels } from '../../../../src/numerics/kernels.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
-import type { Field, Scalar } from '../../../../src/numerics/spaces/space.js';
+import { absoluteQuadratic } from '../../../../scenarios/weakly-convex/absolute-quadratic.ts';
+import { minimaxConcavePenalty } from '../../../../scenarios/weakly-convex/minimax-concave-penalty.ts';
+import { l1Norm } from '../../../../src/model/problems/functions/l1Norm.ts';
+import { boxSet } from '../../../../src/model/problems/functions/sets.ts';
+import type { Problem, Proximal } from '../../../../src/model/problems/problem.ts';
+import { precise } from '../../../../src/numerics/arithmetic.ts';
+import { plainKernels } from '../../../../src/numerics/kernels.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
+import type { Field, Scalar } from '../../../../src/numerics/spaces/space.ts';
 
 const A = precise as unknown as Field;
 const number = fc.double({ min: -5, max: 5, noNaN: true });

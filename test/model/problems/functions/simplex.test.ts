@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { simplexSet } from '../../../../src/model/problems/functions/sets.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
-import type { Scalar } from '../../../../src/numerics/spaces/space.js';
+import { simplexSet } from '../../../../src/model/problems/functions/sets.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
+import type { Scalar } from '../../../../src/numerics/spaces/space.ts';
 
 const point = fc.array(fc.double({ min: -5, max: 5, noNaN: true }), { minLength: 1, maxLength: 6 });
 

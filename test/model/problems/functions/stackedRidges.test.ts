@@ -1,17 +1,17 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { absolute, huberLink, logistic, square } from '../../../../src/model/problems/functions/links.js';
-import { ridges } from '../../../../src/model/problems/functions/ridges.js';
-import { StackedRidges } from '../../../../src/model/problems/functions/stackedRidges.js';
-import { sumObjective } from '../../../../src/model/problems/functions/sum.js';
-import type { Objective } from '../../../../src/model/problems/problem.js';
-import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.js';
-import { Arena } from '../../../../src/numerics/arena.js';
-import { plainKernels } from '../../../../src/numerics/kernels.js';
-import { seededStreams } from '../../../../src/numerics/random.js';
-import { floatsOf, floatVectorFrom } from '../../../../src/numerics/spaces/float64.js';
-import type { Scalar } from '../../../../src/numerics/spaces/space.js';
-import { expectClose } from '../../../support/expectClose.js';
+import { absolute, huberLink, logistic, square } from '../../../../src/model/problems/functions/links.ts';
+import { ridges } from '../../../../src/model/problems/functions/ridges.ts';
+import { StackedRidges } from '../../../../src/model/problems/functions/stackedRidges.ts';
+import { sumObjective } from '../../../../src/model/problems/functions/sum.ts';
+import type { Objective } from '../../../../src/model/problems/problem.ts';
+import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.ts';
+import { Arena } from '../../../../src/numerics/arena.ts';
+import { plainKernels } from '../../../../src/numerics/kernels.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
+import { floatsOf, floatVectorFrom } from '../../../../src/numerics/spaces/float64.ts';
+import type { Scalar } from '../../../../src/numerics/spaces/space.ts';
+import { expectClose } from '../../../support/expectClose.ts';
 
 const coordinate = fc.double({ min: -3, max: 3, noNaN: true });
 const sums = fc

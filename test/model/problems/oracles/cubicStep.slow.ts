@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { cosineWaves } from '../../../../scenarios/second-order/cosine-waves.js';
-import { cubicBowl } from '../../../../scenarios/second-order/cubic-bowl.js';
-import { precise } from '../../../../src/numerics/arithmetic.js';
-import type { Field, Scalar } from '../../../../src/numerics/spaces/space.js';
+import { cosineWaves } from '../../../../scenarios/second-order/cosine-waves.ts';
+import { cubicBowl } from '../../../../scenarios/second-order/cubic-bowl.ts';
+import { precise } from '../../../../src/numerics/arithmetic.ts';
+import type { Field, Scalar } from '../../../../src/numerics/spaces/space.ts';
 
 const A = precise as unknown as Field;
 const number = (from: number, to: number) => fc.double({ min: from, max: to, noNaN: true });

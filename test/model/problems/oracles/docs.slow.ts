@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../support/checkByTests.js';
-import { library } from '../../../support/library.js';
+import { check } from '../../../support/checkByTests.ts';
+import { library } from '../../../support/library.ts';
 
 const text = (file: string): string => readFileSync(new URL(`../../../../${file}`, import.meta.url), 'utf8');
 const page = text('docs/contributing/architecture.md');

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { huber } from '../../../../scenarios/convex/huber.js';
-import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.js';
-import { rotatedQuadratic } from '../../../../scenarios/strongly-convex/rotated-quadratic.js';
-import { sample } from '../../../../src/model/problems/generators.js';
-import type { Problem } from '../../../../src/model/problems/problem.js';
-import { type Interpretation, interpretFloat } from '../../../../src/model/simulation/setup/interpret.js';
-import { sharedArena } from '../../../../src/numerics/arena.js';
-import type { Vector } from '../../../../src/numerics/spaces/space.js';
+import { huber } from '../../../../scenarios/convex/huber.ts';
+import { quadratic } from '../../../../scenarios/strongly-convex/quadratic.ts';
+import { rotatedQuadratic } from '../../../../scenarios/strongly-convex/rotated-quadratic.ts';
+import { sample } from '../../../../src/model/problems/generators.ts';
+import type { Problem } from '../../../../src/model/problems/problem.ts';
+import { type Interpretation, interpretFloat } from '../../../../src/model/simulation/setup/interpret.ts';
+import { sharedArena } from '../../../../src/numerics/arena.ts';
+import type { Vector } from '../../../../src/numerics/spaces/space.ts';
 
 const read = ({ space }: Interpretation, x: Vector): number[] => space.coordinates.read(x).map(Number);
 

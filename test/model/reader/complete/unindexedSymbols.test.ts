@@ -1,6 +1,6 @@
 /** Tests the reading of a symbol that has no index although its definition has the counter. */
 import { expect, it } from 'vitest';
-import { theoremFromJson } from '../../../../src/model/reader/json.js';
+import { theoremFromJson } from '../../../../src/model/reader/json.ts';
 
 const CONSTANT = 'x_{k+1} = x_k - eta*∇f(x_k)';
 const SEQUENCE = 'x_{k+1} = x_k - eta_k*∇f(x_k)';

@@ -1,12 +1,12 @@
 /** Executes the examples in the headers of complete.ts, parse.ts, equations.ts and implied.ts. */
 import { describe, expect, it } from 'vitest';
-import { latexOfSyntax } from '../../../../src/language/print/latexOfSyntax.js';
-import { type Span, spanText } from '../../../../src/language/syntax/source.js';
-import type { Rules, TheoremSpec } from '../../../../src/model/reader/fields/theoremSpec.js';
-import { parseTheorem } from '../../../../src/model/reader/sorting/parse.js';
-import { sortHypotheses } from '../../../../src/model/reader/sorting/sort.js';
-import { complete } from '../../../../src/model/reader/symbols/completeTheorem.js';
-import type { TestText } from '../../../support/stated.js';
+import { latexOfSyntax } from '../../../../src/language/print/latexOfSyntax.ts';
+import { type Span, spanText } from '../../../../src/language/syntax/source.ts';
+import type { Rules, TheoremSpec } from '../../../../src/model/reader/fields/theoremSpec.ts';
+import { parseTheorem } from '../../../../src/model/reader/sorting/parse.ts';
+import { sortHypotheses } from '../../../../src/model/reader/sorting/sort.ts';
+import { complete } from '../../../../src/model/reader/symbols/completeTheorem.ts';
+import type { TestText } from '../../../support/stated.ts';
 
 const at = (field: string): string => field;
 const spec = (text: TestText) => text as TheoremSpec<Rules>;

@@ -14,7 +14,7 @@ import {
   STATEMENTS,
   type Statement,
   show,
-} from './statements.js';
+} from './statements.ts';
 
 /** One line of a statement, and the texts that replace it. The empty text is no line. */
 interface Place {

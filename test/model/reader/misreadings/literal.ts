@@ -17,7 +17,11 @@ const ORACLES = {
 
 /** Thrown by the first use of a sample, so that both of its outcomes are tried. */
 class Undrawn {
-  constructor(readonly key: string) {}
+  readonly key: string;
+
+  constructor(key: string) {
+    this.key = key;
+  }
 }
 
 /** Returns the values of the symbols with which the indices `k+1, 0` are some numbers. */

@@ -1,7 +1,7 @@
 /** A symbol of a method can have any name: the statement is refused, or its reading changes only by that name. */
 
 import { expect, it } from 'vitest';
-import { expectNoFinding, FIELDS, readingOf, type Statement, show } from './statements.js';
+import { expectNoFinding, FIELDS, readingOf, type Statement, show } from './statements.ts';
 
 /** The symbol Q has another role in each method. */
 const ROLES: Readonly<Record<string, readonly [method: string, where: string[], claim?: string]>> = {

@@ -4,12 +4,12 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { describeSuggestion } from '../../../../src/common/edits.js';
-import type { BoundlabError } from '../../../../src/common/errors.js';
-import type { Rules, TheoremSpec } from '../../../../src/model/reader/fields/theoremSpec.js';
-import { applySuggestion } from '../../../../src/model/reader/suggest.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
-import { roundTripChanges } from '../../../support/roundTrip.js';
+import { describeSuggestion } from '../../../../src/common/edits.ts';
+import type { BoundlabError } from '../../../../src/common/errors.ts';
+import type { Rules, TheoremSpec } from '../../../../src/model/reader/fields/theoremSpec.ts';
+import { applySuggestion } from '../../../../src/model/reader/suggest.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
+import { roundTripChanges } from '../../../support/roundTrip.ts';
 
 type Spec = TheoremSpec<Rules>;
 

@@ -4,10 +4,10 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../../src/api/check.js';
-import { theoremFromJson } from '../../../../src/model/reader/json.js';
-import { roundTripChanges } from '../../../support/roundTrip.js';
-import { verdictWithoutSearch } from '../../../support/verdictWithoutSearch.js';
+import { check } from '../../../../src/api/check.ts';
+import { theoremFromJson } from '../../../../src/model/reader/json.ts';
+import { roundTripChanges } from '../../../support/roundTrip.ts';
+import { verdictWithoutSearch } from '../../../support/verdictWithoutSearch.ts';
 
 const STEPS = 'x_{k+1} = x_k - eta_k*∇f(x_k)';
 const DESCENT = 'f(x_{k+1}) <= f(x_k)';

@@ -1,12 +1,12 @@
 /** Each spelling of a method is refused, or has the terms that its equations have when they are taken literally. */
 
 import { expect, it } from 'vitest';
-import { simulateTestCase } from '../../../../src/api/experiments/simulateTestCase.js';
-import { on } from '../../../../src/define.js';
-import { theorem } from '../../../../src/model/reader/theorem.js';
-import { tiltedQuadratics, uniformSampling } from '../../../../src/scenarios.js';
-import { literalMeanSquare } from './literal.js';
-import { expectNoFinding, linesOf, unlessRefused } from './statements.js';
+import { simulateTestCase } from '../../../../src/api/experiments/simulateTestCase.ts';
+import { on } from '../../../../src/define.ts';
+import { theorem } from '../../../../src/model/reader/theorem.ts';
+import { tiltedQuadratics, uniformSampling } from '../../../../src/scenarios.ts';
+import { literalMeanSquare } from './literal.ts';
+import { expectNoFinding, linesOf, unlessRefused } from './statements.ts';
 
 /** `a[1]` is a_{k+1}, `a[=0]` is a_0, and `y[0,j]` is y_{k,j}. The lines after `|` go under `where`. */
 const METHODS = {

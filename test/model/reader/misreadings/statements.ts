@@ -2,13 +2,13 @@
 
 import * as fc from 'fast-check';
 import { expect } from 'vitest';
-import { BoundlabError } from '../../../../src/common/errors.js';
-import type { Theorem } from '../../../../src/model/definitions/theorem.js';
-import { EXAMPLES } from '../../../../src/model/reader/fields/examples.js';
-import { theoremFromJson } from '../../../../src/model/reader/json.js';
-import { drawOne } from '../../../../src/numerics/draws.js';
-import { formulasIn, read, tableRows } from '../../../docs/pages.js';
-import { byTier, SEED } from '../../../support/tiers.js';
+import { BoundlabError } from '../../../../src/common/errors.ts';
+import type { Theorem } from '../../../../src/model/definitions/theorem.ts';
+import { EXAMPLES } from '../../../../src/model/reader/fields/examples.ts';
+import { theoremFromJson } from '../../../../src/model/reader/json.ts';
+import { drawOne } from '../../../../src/numerics/draws.ts';
+import { formulasIn, read, tableRows } from '../../../docs/pages.ts';
+import { byTier, SEED } from '../../../support/tiers.ts';
 
 export const FIELDS = ['method', 'assumes', 'where', 'claim'] as const;
 export type Field = (typeof FIELDS)[number];

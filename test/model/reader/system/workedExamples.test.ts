@@ -1,16 +1,16 @@
 /** Executes the examples in the headers of text.ts, standardForm.ts and starts.ts. */
 import { describe, expect, it } from 'vitest';
-import { latexOfSyntax } from '../../../../src/language/print/latexOfSyntax.js';
-import { lowerSuperscripts } from '../../../../src/model/reader/system/indices.js';
-import { toStandardForm } from '../../../../src/model/reader/system/standardForm.js';
+import { latexOfSyntax } from '../../../../src/language/print/latexOfSyntax.ts';
+import { lowerSuperscripts } from '../../../../src/model/reader/system/indices.ts';
+import { toStandardForm } from '../../../../src/model/reader/system/standardForm.ts';
 import {
   addStarts,
   firstIteration,
   missingTerms,
   positionsOf,
   sequencesOf,
-} from '../../../../src/model/reader/system/starts.js';
-import { type Line, SystemText, systemFeatureOf } from '../../../../src/model/reader/system/text.js';
+} from '../../../../src/model/reader/system/starts.ts';
+import { type Line, SystemText, systemFeatureOf } from '../../../../src/model/reader/system/text.ts';
 
 const at = (field: string): string => field;
 const latexOf = (line: Line): string =>

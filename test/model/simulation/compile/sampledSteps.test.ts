@@ -1,14 +1,14 @@
 /** Tests that iterations which run at once in one loop give the same bits as single iterations. */
 
 import { describe, expect, it } from 'vitest';
-import { logistic, square } from '../../../../src/model/problems/functions/links.js';
-import { ridges } from '../../../../src/model/problems/functions/ridges.js';
-import type { Started } from '../../../../src/model/simulation/compile/method.js';
-import { method } from '../../../../src/model/simulation/define/defineMethod.js';
-import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.js';
-import { Arena } from '../../../../src/numerics/arena.js';
-import { seededStreams, stream } from '../../../../src/numerics/random.js';
-import { floatsOf } from '../../../../src/numerics/spaces/float64.js';
+import { logistic, square } from '../../../../src/model/problems/functions/links.ts';
+import { ridges } from '../../../../src/model/problems/functions/ridges.ts';
+import type { Started } from '../../../../src/model/simulation/compile/method.ts';
+import { method } from '../../../../src/model/simulation/define/defineMethod.ts';
+import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.ts';
+import { Arena } from '../../../../src/numerics/arena.ts';
+import { seededStreams, stream } from '../../../../src/numerics/random.ts';
+import { floatsOf } from '../../../../src/numerics/spaces/float64.ts';
 
 const arena = new Arena(1 << 22, 1 << 20);
 

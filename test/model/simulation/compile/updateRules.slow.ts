@@ -2,8 +2,8 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { Space } from '../../../../src/numerics/spaces/space.js';
-import { run } from './updateRulesFixtures.js';
+import type { Space } from '../../../../src/numerics/spaces/space.ts';
+import { run } from './updateRulesFixtures.ts';
 
 /** Removes the fused loops of a space, so that only its basic operations are used. */
 const withoutLoops = (space: Space): Space =>

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import type { Started } from '../../../../src/model/simulation/compile/method.js';
-import { CompiledRule } from '../../../../src/model/simulation/compile/updateRule.js';
-import { method } from '../../../../src/model/simulation/define/defineMethod.js';
-import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.js';
-import { sharedArena } from '../../../../src/numerics/arena.js';
-import { seededStreams } from '../../../../src/numerics/random.js';
-import { floatsOf } from '../../../../src/numerics/spaces/float64.js';
-import { objective, run, START } from './updateRulesFixtures.js';
+import type { Started } from '../../../../src/model/simulation/compile/method.ts';
+import { CompiledRule } from '../../../../src/model/simulation/compile/updateRule.ts';
+import { method } from '../../../../src/model/simulation/define/defineMethod.ts';
+import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.ts';
+import { sharedArena } from '../../../../src/numerics/arena.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
+import { floatsOf } from '../../../../src/numerics/spaces/float64.ts';
+import { objective, run, START } from './updateRulesFixtures.ts';
 
 const gradients = [
   ([x, y]: readonly number[]) => [x - 1, 0.5 * y],

@@ -1,10 +1,10 @@
-import { diagonalQuadratic } from '../../../../src/model/problems/functions/diagonalQuadratic.js';
-import { method } from '../../../../src/model/simulation/define/defineMethod.js';
-import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.js';
-import { sharedArena } from '../../../../src/numerics/arena.js';
-import { seededStreams } from '../../../../src/numerics/random.js';
-import { floatsOf } from '../../../../src/numerics/spaces/float64.js';
-import type { Field, Scalar, Space } from '../../../../src/numerics/spaces/space.js';
+import { diagonalQuadratic } from '../../../../src/model/problems/functions/diagonalQuadratic.ts';
+import { method } from '../../../../src/model/simulation/define/defineMethod.ts';
+import { interpretFloat } from '../../../../src/model/simulation/setup/interpret.ts';
+import { sharedArena } from '../../../../src/numerics/arena.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
+import { floatsOf } from '../../../../src/numerics/spaces/float64.ts';
+import type { Field, Scalar, Space } from '../../../../src/numerics/spaces/space.ts';
 
 export const START = [2, -1];
 export const first = diagonalQuadratic([1, 0.5], [1, 0]);

@@ -1,10 +1,10 @@
 /** Executes the example in the header of evaluator.ts. */
 import { expect, it } from 'vitest';
-import type { Reference } from '../../../../src/language/ir/nodes.js';
-import { DenseCompiler, Evaluation } from '../../../../src/model/simulation/dense/evaluator.js';
-import type { DenseValue } from '../../../../src/numerics/denseValues.js';
-import { floatField } from '../../../../src/numerics/spaces/float64.js';
-import { formulaChecker } from '../../../support/formulaChecker.js';
+import type { Reference } from '../../../../src/language/ir/nodes.ts';
+import { DenseCompiler, Evaluation } from '../../../../src/model/simulation/dense/evaluator.ts';
+import type { DenseValue } from '../../../../src/numerics/denseValues.ts';
+import { floatField } from '../../../../src/numerics/spaces/float64.ts';
+import { formulaChecker } from '../../../support/formulaChecker.ts';
 
 it('gives the values of the worked example', () => {
   const check = formulaChecker({ a_0: '1', 'a_{t+1}': '(a_t + c/a_t)/2' });

@@ -10,11 +10,11 @@ import {
   ratio,
   times,
   ZERO,
-} from '../../../../src/numerics/exact/rational.js';
-import { exactProgram } from '../../../../src/numerics/sdp/exact/exactData.js';
-import { dualFace } from '../../../../src/numerics/sdp/exact/facialReduction.js';
-import { restored } from '../../../../src/numerics/sdp/exact/restoreFeasibility.js';
-import type { Constraint, LinearForm, Sdp } from '../../../../src/numerics/sdp/sdp.js';
+} from '../../../../src/numerics/exact/rational.ts';
+import { exactProgram } from '../../../../src/numerics/sdp/exact/exactData.ts';
+import { dualFace } from '../../../../src/numerics/sdp/exact/facialReduction.ts';
+import { restored } from '../../../../src/numerics/sdp/exact/restoreFeasibility.ts';
+import type { Constraint, LinearForm, Sdp } from '../../../../src/numerics/sdp/sdp.ts';
 
 const form = (gram: LinearForm['gram'], free: LinearForm['free'] = [], constant = 0): LinearForm => ({
   constant,

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { recordedPackages } from './bundledPackages.mjs';
+import { recordedPackages } from './bundledPackages.ts';
 
 const NOTICES = 'THIRD_PARTY_NOTICES.md';
 const MARKER = '<!-- The rest is generated: npm run update -- reference -->';

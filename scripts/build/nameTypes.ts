@@ -1,6 +1,6 @@
 /** Writes the names of the built library as union types, with which TypeScript checks and completes a user's texts. */
 import { fileURLToPath } from 'node:url';
-import { writeIfChanged } from './stamps.mjs';
+import { writeIfChanged } from './stamps.ts';
 
 const { builtins, library } = await import('../../dist/index.js');
 

@@ -117,7 +117,7 @@ function declaration(name, wat) {
   return `export const ${name}: Uint8Array = Uint8Array.from([${bytes.join(', ')}]);`;
 }
 
-export const source = `/** The SIMD kernels of scripts/build/kernels.mjs. \`npm run build wasm\` writes this file. */
+export const source = `/** The SIMD kernels of scripts/build/kernels.ts. \`npm run build wasm\` writes this file. */
 ${declaration('simd', text)}
 ${declaration('sampledSteps', sampledSteps)}
 `;

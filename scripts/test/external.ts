@@ -3,10 +3,10 @@ import { spawnSync } from 'node:child_process';
 
 /** For each check, the targets of the build that it needs, and its command. */
 const CHECKS = {
-  package: { build: 'package', command: 'node scripts/test/package.mjs' },
+  package: { build: 'tools package', command: 'node scripts/test/package.ts' },
   python: { build: 'package', command: 'bash scripts/test/python.sh' },
-  notebooks: { build: 'package', command: 'node scripts/test/notebooks.mjs' },
-  lean: { build: 'sources', command: 'tsx scripts/results/lean.mjs' },
+  notebooks: { build: 'tools package', command: 'node scripts/test/notebooks.ts' },
+  lean: { build: 'sources', command: 'node -C boundlab-source scripts/results/lean.ts' },
   slurm: { build: 'index', command: 'vitest run --config test/cli/cluster/real.config.ts realSlurm' },
   pytorch: { build: 'package', command: 'bash scripts/test/pytorch.sh' },
   wine: { build: 'sources', command: 'bash scripts/test/wine.sh' },

@@ -4,8 +4,8 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { hashFiles, listFiles, stamp } from './stamps.mjs';
-import { readStoredIndex } from './storedIndex.mjs';
+import { hashFiles, listFiles, stamp } from './stamps.ts';
+import { readStoredIndex } from './storedIndex.ts';
 
 export const ROOT = realpathSync(new URL('../..', import.meta.url));
 
@@ -21,6 +21,8 @@ const isOfLaterTarget = (file) => [INDEX, ...TYPES].some((path) => file.startsWi
 /** It overrides the options that a calling `npm pack --dry-run` or `npm install --global` passes on. */
 const INSTALL =
   'npm ci --prefix . --include dev --ignore-scripts --no-dry-run --no-global --no-audit --no-fund --loglevel error';
+const INSTALL_TOOLS =
+  'npm install --workspaces --include-workspace-root --no-save --ignore-scripts --no-audit --no-fund';
 
 /** Messages go to stderr, since the output of the command that follows the build may be JSON. */
 function run(command, args, options) {
@@ -32,10 +34,16 @@ const runNode = (...args) => run(process.execPath, args);
 
 /** A target without `outputs` tests by itself whether it is current. */
 export const TARGETS = {
+  /** The packages of scripts/tools, which `npm ci` leaves out. */
+  tools: {
+    run() {
+      if (!existsSync(join(ROOT, 'node_modules/boundlab-tools'))) run(INSTALL_TOOLS, [], { shell: true });
+    },
+  },
   /** The lists of files, and the texts that are embedded in the program. */
   sources: {
     outputs: () => listFiles(ROOT, SOURCE_FOLDERS).filter((file) => isGenerated(file) && file !== NAMES),
-    run: () => import('./generate.mjs'),
+    run: () => import('./generate.ts'),
   },
   /** The library, the command line, the page, and the types of the names. */
   program: {
@@ -44,9 +52,9 @@ export const TARGETS = {
     async run() {
       // These describe the previous program. The bundler deletes the index if that is stale too.
       for (const path of TYPES) rmSync(join(ROOT, path), { recursive: true, force: true });
-      await import('./bundle.mjs');
-      await import('./page.mjs');
-      await import('./nameTypes.mjs');
+      await import('./bundle.ts');
+      await import('./page.ts');
+      await import('./nameTypes.ts');
       const index = readStoredIndex();
       if (index) writeFileSync(join(ROOT, INDEX), JSON.stringify(index));
     },
@@ -64,16 +72,17 @@ export const TARGETS = {
     outputs: () => listFiles(ROOT, TYPES),
     async run() {
       runNode('node_modules/typescript-native/bin/tsc', '-p', 'scripts/build/tsconfig.types.json', '--singleThreaded');
-      await import('./schemas.mjs');
-      await import('./pythonTypes.mjs');
-      await import('./pruneTypes.mjs');
+      await import('./schemas.ts');
+      await import('./pythonTypes.ts');
+      await import('./pruneTypes.ts');
     },
   },
   /** The committed WebAssembly of the vector kernels, the SDP solver and the passes over data. */
   wasm: {
+    needs: 'tools',
     async run() {
-      const { modules } = await import('./assemblyScript.mjs');
-      for (const { target, source } of [await import('./kernels.mjs'), ...modules]) writeFileSync(target, source);
+      const { modules } = await import('./assemblyScript.ts');
+      for (const { target, source } of [await import('./kernels.ts'), ...modules]) writeFileSync(target, source);
     },
   },
 };

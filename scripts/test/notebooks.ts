@@ -28,10 +28,10 @@ import { basename, delimiter, join, relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { cellErrors } from './cellErrors.mjs';
-import { installedDeno } from './deno.mjs';
-import { withStoredImage } from './notebookImages.mjs';
-import { preparePage } from './notebookPage.mjs';
+import { cellErrors } from './cellErrors.ts';
+import { installedDeno } from './deno.ts';
+import { withStoredImage } from './notebookImages.ts';
+import { preparePage } from './notebookPage.ts';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 /** The slowest notebooks start first, so that no core is idle at the end. */

@@ -10,9 +10,9 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
-import { recordPackages } from './bundledPackages.mjs';
-import { listTheoremIds } from './definitionFiles.mjs';
-import { listFiles, writeIfChanged } from './stamps.mjs';
+import { recordPackages } from './bundledPackages.ts';
+import { listTheoremIds } from './definitionFiles.ts';
+import { listFiles, writeIfChanged } from './stamps.ts';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const { exports, dependencies, optionalDependencies, peerDependencies } = JSON.parse(
@@ -81,7 +81,7 @@ const keepEngineTogether = {
   setup(plugin) {
     plugin.onResolve({ filter: /^\./, namespace: 'file' }, ({ kind, path, resolveDir }) => {
       if (kind !== 'entry-point' && kind !== 'dynamic-import') return undefined;
-      const file = join(resolveDir, path.replace(/\.js$/, '.ts'));
+      const file = join(resolveDir, path);
       return WITHOUT_ENGINE.includes(file) ? undefined : { path: relative(root, file), namespace: 'engine' };
     });
     plugin.onLoad({ filter: /./, namespace: 'engine' }, ({ path }) => ({
@@ -171,7 +171,7 @@ const program = {
   platform: 'neutral',
   mainFields: ['module', 'main'],
   // Prefer the browser build of a package, which does not depend on Node.
-  conditions: ['import', 'browser'],
+  conditions: ['boundlab-source', 'import', 'browser'],
   target: 'es2022',
   minifyWhitespace: true,
   minifySyntax: true,
@@ -193,11 +193,8 @@ const program = {
 };
 const { metafile } = await bundle('program', program);
 
-/**
- * The Python wheel contains the server, the chunks and packages that it imports, and its data. It locates `dist` by
- * plots.js.
- */
-const serverFiles = new Set(['dist/cli/serve.js', 'dist/plots.js']);
+/** The Python wheel contains the server, the chunks and packages that it imports, and its data. */
+const serverFiles = new Set(['dist/cli/serve.js']);
 for (const file of serverFiles)
   for (const { path, external } of metafile.outputs[file].imports) if (!external) serverFiles.add(path);
 writeFileSync(
@@ -236,7 +233,7 @@ await bundle('worker', {
   format: 'iife',
   platform: 'neutral',
   mainFields: ['module', 'main'],
-  conditions: ['import'],
+  conditions: ['boundlab-source', 'import'],
   // A classic script has no URL of its own, and loads no other files.
   define: { 'import.meta.url': '""' },
   target: 'es2022',

@@ -1,6 +1,6 @@
 /** Lists the files that define theorems, scenarios and the other entries of the library. */
 import { fileURLToPath } from 'node:url';
-import { listFiles } from './stamps.mjs';
+import { listFiles } from './stamps.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 

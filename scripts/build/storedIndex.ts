@@ -3,7 +3,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { hashFiles, listFiles } from './stamps.mjs';
+import { hashFiles, listFiles } from './stamps.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const FILE = new URL('storedIndex.json', import.meta.url);

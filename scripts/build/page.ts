@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { build, transform, version } from 'esbuild';
-import { recordPackages } from './bundledPackages.mjs';
+import { recordPackages } from './bundledPackages.ts';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 
@@ -19,6 +19,7 @@ const { metafile } = await build({
   bundle: true,
   format: 'iife',
   platform: 'browser',
+  conditions: ['boundlab-source'],
   target: 'es2022',
   jsx: 'automatic',
   jsxImportSource: 'preact',

@@ -5,7 +5,7 @@ const paths = process.argv.slice(2).join(' ');
 
 const COMMANDS = [
   `npx biome check --write --linter-enabled=false ${paths}`,
-  'node scripts/lint/commentWidth.mjs --write',
+  'node scripts/lint/commentWidth.ts --write',
 ];
 
 for (const command of COMMANDS) {

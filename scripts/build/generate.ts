@@ -7,13 +7,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { readBibliography } from './bibliography.mjs';
-import { listScenarioFiles, listTheoremIds, modulesIn, withoutExtension } from './definitionFiles.mjs';
-import { writeIfChanged } from './stamps.mjs';
+import { readBibliography } from './bibliography.ts';
+import { listScenarioFiles, listTheoremIds, modulesIn, withoutExtension } from './definitionFiles.ts';
+import { writeIfChanged } from './stamps.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const writeLines = (path, lines) => writeIfChanged(join(root, path), `${lines.join('\n')}\n`);
-const specifier = (file) => `'./${withoutExtension(file)}.js'`;
+const specifier = (file) => `'./${file}'`;
 
 function writeExports(path, files) {
   writeLines(
@@ -48,7 +48,7 @@ writeLines('theorems/files.generated.stub.ts', [`export declare ${THEOREM_FILES}
 writeTable(
   'scenarios/survey/index.generated.ts',
   modulesIn('scenarios/survey'),
-  `import type { SurveyRow } from '../../src/model/reader/fields/surveyRow.js';
+  `import type { SurveyRow } from '../../src/model/reader/fields/surveyRow.ts';
 export const surveyRows: Readonly<Record<string, SurveyRow>>`,
   (file, module) => `'${withoutExtension(file)}': ${module}.default as never`,
 );
@@ -64,7 +64,7 @@ writeLines('src/common/version.generated.ts', [`export const VERSION: string = '
 const works = readBibliography(join(root, 'theorems', 'references.bib'));
 writeIfChanged(
   join(root, 'theorems', 'bibliography.generated.ts'),
-  `import type { Work } from '../src/model/definitions/reference.js';\n\n/** The works that theorems cite, by key. As JSON they are read faster than as code. */\nexport const works: Readonly<Record<string, Work>> = JSON.parse(${JSON.stringify(JSON.stringify(works))});\n`,
+  `import type { Work } from '../src/model/definitions/reference.ts';\n\n/** The works that theorems cite, by key. As JSON they are read faster than as code. */\nexport const works: Readonly<Record<string, Work>> = JSON.parse(${JSON.stringify(JSON.stringify(works))});\n`,
 );
 const modules = Object.fromEntries(
   readdirSync(join(root, 'src/engines/proofs/lean/Boundlab')).map((file) => [

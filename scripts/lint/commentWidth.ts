@@ -84,4 +84,4 @@ for (const file of globSync(FILES, { ignore: IGNORED })) {
     process.exitCode = 1;
   }
 }
-if (process.exitCode) console.error('hint: `node scripts/lint/commentWidth.mjs --write` wraps prose.');
+if (process.exitCode) console.error('hint: `node scripts/lint/commentWidth.ts --write` wraps prose.');

@@ -1,6 +1,6 @@
 /**
  * Writes scenarios/data/fashion-mnist.bin.gz from the test set of Fashion-MNIST:
- * `node scripts/results/fashionMnist.mjs DIR`. DIR holds the t10k files, which the Debian package dataset-fashion-mnist
+ * `node scripts/results/fashionMnist.ts DIR`. DIR holds the t10k files, which the Debian package dataset-fashion-mnist
  * installs.
  *
  * The file has one byte for each pixel of the 10,000 images, averaged over blocks of 2 x 2, and then one byte for each

@@ -1,6 +1,6 @@
 /** `npm run notebooks`: looks for Jupyter, and only then builds the package and installs Deno. */
 import { spawnSync } from 'node:child_process';
-import { build } from '../build/targets.mjs';
+import { build } from '../build/targets.ts';
 
 const needed = process.argv.includes('--install-kernel') ? ['kernelspec'] : ['lab', 'notebook'];
 const app = needed.find((name) => spawnSync('jupyter', [name, '--version']).status === 0);
@@ -10,6 +10,6 @@ if (!app) {
   );
   process.exit(2);
 }
-await build(['package']);
+await build(['tools', 'package']);
 process.argv.push('--open', app);
-await import('./notebooks.mjs');
+await import('./notebooks.ts');
