@@ -6,8 +6,8 @@
 import { WORK_PER_SECOND, workDone } from '../../src/common/work.ts';
 import { check } from '../../src/index.ts';
 import { theoremFromJson } from '../../src/model/reader/json.ts';
+import { UNPROVED_THEOREMS } from '../../test/engines/testing/stages/unprovedTheorems.ts';
 import { table } from '../shared/table.ts';
-import { UNPROVED_THEOREMS } from './unprovedTheorems.ts';
 
 const MAX_SPREAD = 3;
 

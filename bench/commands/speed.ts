@@ -10,6 +10,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { UNPROVED_THEOREMS } from '../../test/engines/testing/stages/unprovedTheorems.ts';
 import { readCheckouts, theoremSource, timedCheck, timedCommand } from '../shared/checkouts.ts';
 import { geometricMean } from '../shared/geometricMean.ts';
 import { inProcess } from '../shared/inProcess.ts';
@@ -17,7 +18,6 @@ import type { TimedProcess } from '../shared/processorTime.ts';
 import { table } from '../shared/table.ts';
 import { comparableExamples } from '../worstCase/index.ts';
 import type { Measured } from '../worstCase/timed.ts';
-import { UNPROVED_THEOREMS } from './unprovedTheorems.ts';
 import { FALSE_THEOREMS, TRUE_THEOREMS } from './userTheorems.ts';
 
 /** A description, and one figure for each of the two checkouts. */

@@ -4,8 +4,8 @@
  */
 
 import { SEARCHES } from '../../src/engines/testing/verdict/verdict.ts';
+import { type PowerCase, SETS } from '../../test/engines/testing/power/sets.ts';
 import { table } from '../shared/table.ts';
-import { type PowerCase, SETS } from './sets.ts';
 
 const DEFAULT_SEEDS = [1, 2, 3, 4, 5];
 /** A theorem counts as refuted if this fraction of the seeds refutes it. */

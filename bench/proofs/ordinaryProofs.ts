@@ -3,10 +3,10 @@
  * `npm run bench -- ordinary-proofs [development | independent | NAME...] [true | false] [CHECKOUT...]`.
  */
 
+import { DEVELOPMENT_SET } from '../../test/engines/proofs/search/developmentSet.ts';
+import { INDEPENDENT_SET } from '../../test/engines/proofs/search/independentSet.ts';
+import { type Statement, variantOf } from '../../test/engines/proofs/search/ordinaryTheorem.ts';
 import { readCheckouts, timedCommand } from '../shared/checkouts.ts';
-import { DEVELOPMENT_SET } from './developmentSet.ts';
-import { INDEPENDENT_SET } from './independentSet.ts';
-import { type Statement, variantOf } from './ordinaryTheorem.ts';
 
 const { checkouts, words } = readCheckouts(process.argv.slice(2));
 const truths = ['true', 'false'].filter((truth) => words.includes(truth));

@@ -12,9 +12,9 @@ import { checkClaim, proveClaim } from '../../src/engines/proofs/prove.ts';
 import type { Proof } from '../../src/model/definitions/proof.ts';
 import type { Theorem } from '../../src/model/definitions/theorem.ts';
 import { theoremFromJson } from '../../src/model/reader/json.ts';
-import { DEVELOPMENT_SET } from './developmentSet.ts';
-import { INDEPENDENT_SET } from './independentSet.ts';
-import { type Statement, statementOf } from './ordinaryTheorem.ts';
+import { DEVELOPMENT_SET } from '../../test/engines/proofs/search/developmentSet.ts';
+import { INDEPENDENT_SET } from '../../test/engines/proofs/search/independentSet.ts';
+import { type Statement, statementOf } from '../../test/engines/proofs/search/ordinaryTheorem.ts';
 
 const [seed = 1, changes = 4] = process.argv.slice(2).map(Number);
 

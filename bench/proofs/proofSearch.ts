@@ -6,7 +6,7 @@
 import { WORK_PER_SECOND } from '../../src/common/work.ts';
 import { proveClaim } from '../../src/engines/proofs/prove.ts';
 import { theorem } from '../../src/model/reader/theorem.ts';
-import { FALSE_VARIANTS, TRUE_THEOREMS } from './proofCases.ts';
+import { FALSE_VARIANTS, TRUE_THEOREMS } from '../../test/engines/proofs/search/proofCases.ts';
 
 const names = process.argv.slice(2);
 const times: number[] = [];

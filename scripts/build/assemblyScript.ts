@@ -16,7 +16,7 @@ function readFile(name) {
 }
 
 async function compile(folder, ...options) {
-  let binary;
+  let binary: Uint8Array | undefined;
   const { error, stderr } = await main([`${folder}/index.ts`, '--outFile', 'binary', ...OPTIONS, ...options], {
     readFile,
     writeFile: (_, bytes) => (binary = bytes),

@@ -1,13 +1,13 @@
 /** Tests the coverage, the sizes and the formulas of products. `survey/scenarios.slow.ts` audits their constants. */
 
 import { describe, expect, it } from 'vitest';
-import { CELLS, findGaps } from '../../bench/search/combinations.ts';
 import { products } from '../../scenarios/products/products.ts';
 import { requirement } from '../../src/model/problems/assumption.ts';
 import { sample } from '../../src/model/problems/generators.ts';
 import { candidates } from '../../src/model/simulation/setup/registry.ts';
 import { plainKernels } from '../../src/numerics/kernels.ts';
 import { library } from '../support/library.ts';
+import { CELLS, findGaps } from './combinations.ts';
 
 describe('the grid of ordinary assumptions', () => {
   it('has gaps only for online problems', () => {

@@ -1,13 +1,13 @@
 /** Tests that Lean accepts exported proofs that combine the checker's rules in other ways than the handbook. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { DEVELOPMENT_SET } from '../../../../bench/proofs/developmentSet.ts';
-import { INDEPENDENT_SET } from '../../../../bench/proofs/independentSet.ts';
-import { statementOf } from '../../../../bench/proofs/ordinaryTheorem.ts';
 import { checkWithLean, compilePrelude, findLean } from '../../../../src/api/node/lean.ts';
 import { leanFile, theoremText } from '../../../../src/engines/proofs/lean/file.ts';
 import { proveClaim } from '../../../../src/engines/proofs/prove.ts';
 import { theoremFromJson } from '../../../../src/model/reader/json.ts';
 import { theorem as define } from '../../../../src/model/reader/theorem.ts';
+import { DEVELOPMENT_SET } from '../search/developmentSet.ts';
+import { INDEPENDENT_SET } from '../search/independentSet.ts';
+import { statementOf } from '../search/ordinaryTheorem.ts';
 
 const TIMEOUT = 600_000;
 
