@@ -12,7 +12,10 @@ jobs:
   test:
     uses: ./.github/workflows/ci.yml
 
-  release-suite:
+  suites:
+    strategy:
+      matrix:
+        suite: [release, robustness]
     runs-on: ubuntu-latest
     container: node:26-bookworm
     timeout-minutes: 180
@@ -20,7 +23,7 @@ jobs:
       - uses: actions/checkout@v7
       # The suite clones the workspace, which belongs to another user than the container's.
       - run: git config --global --add safe.directory '*'
-      - run: .ci/run release
+      - run: .ci/run ${{ matrix.suite }}
 
   archives:
     runs-on: ubuntu-latest
@@ -35,7 +38,7 @@ jobs:
         with: { name: release, path: release }
 
   draft:
-    needs: [test, release-suite, archives]
+    needs: [test, suites, archives]
     runs-on: ubuntu-latest
     permissions:
       contents: write

@@ -7,7 +7,7 @@ const BUILD = fileURLToPath(new URL('../build/build.mjs', import.meta.url));
 export default function setup(project) {
   if (!project.isRootProject()) return;
   const build = (files) => {
-    const needed = files.some((file) => /\.(slow|release)\.ts$/.test(file)) ? 'tools package' : 'program';
+    const needed = files.some((file) => /\.(slow|release|robust)\.ts$/.test(file)) ? 'tools package' : 'program';
     // `npm run update` sets this variable, since its slow tests need less.
     const targets = (process.env.BOUNDLAB_TARGETS ?? needed).split(' ');
     const { status } = spawnSync(process.execPath, [BUILD, ...targets], { stdio: ['ignore', 'inherit', 'inherit'] });

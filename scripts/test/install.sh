@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the README's installation with npm 10, this machine's and the newest, and an install from Git, each on a clone of
+# Runs the README's installation with this machine's npm and the newest, and an install from Git, each on a clone of
 # the last commit in which nothing has been run. Then it runs the README's `pip install`.
 # BOUNDLAB_TEST_PYTHON (default: Debian's Python) must have pip and NumPy. NPM_VERSIONS selects other versions of npm.
 set -euo pipefail

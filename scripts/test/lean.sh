@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Checks proofs of the handbook with Lean: a random sample for a pull request, or with --all every proof and the false
-# variants, for a release. If Lean is missing, it installs it from conda-forge (600 MB). .ci/run does not need Lean.
+# Checks proofs of the handbook with Lean: a random sample, or with --all every proof and the false variants.
+# If Lean is missing, it installs it from conda-forge (600 MB). The gate does not need Lean.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 

@@ -1,7 +1,8 @@
 /**
  * Tests the npm package as a user gets it: packs it, installs the archive in an empty project, and uses it from
  * TypeScript, from the CI job of the guide, and with fast-check. The gate installs the versions of our lock file.
- * The release suite installs the oldest and the newest peers, lints the archive, and tries `npm publish --dry-run`.
+ * The release suite installs the newest peers, lints the archive, and tries `npm publish --dry-run`. The robustness
+ * suite adds the oldest peers.
  */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -237,7 +238,7 @@ it('shrinks a problem on which a solver fails', async () => {
 });
 `;
 
-const olderPeers = isRelease ? ['fast-check@5.0.1 vitest@4.1.0', 'fast-check@5 vitest@4'] : [];
+const olderPeers = process.env.BOUNDLAB_ROBUSTNESS === '1' ? ['fast-check@5.0.1 vitest@4.1.0', 'fast-check@5 vitest@4'] : [];
 
 for (const peers of ['fast-check@5 vitest@5', ...olderPeers])
   step(`used with ${peers}`, () => {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# `npm run test:external -- pytorch`: runs the tests and notebooks that need PyTorch or Optax. The libraries come from conda-forge,
+# `npm run test:external -- pytorch`: runs the tests and notebooks that need PyTorch or Optax. Their latest releases come from conda-forge,
 # unless BOUNDLAB_PYTHON names a Python that has them.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -7,7 +7,7 @@ cd "$(dirname "$0")/../.."
 if [ -z "${BOUNDLAB_PYTHON:-}" ]; then
   folder=${BOUNDLAB_PYTHON_FOLDER:-${XDG_CACHE_HOME:-$HOME/.cache}/boundlab-pytorch}
   [ -x "$folder/bin/python" ] ||
-    micromamba create -y -p "$folder" -c conda-forge python=3.12 pytorch-cpu=2.10.0 optax=0.2.8 pytest matplotlib-base ipykernel
+    micromamba create -y -p "$folder" -c conda-forge python=3.13 pytorch-cpu optax pytest matplotlib-base ipykernel pandas
   export BOUNDLAB_PYTHON="$folder/bin/python"
 fi
 export PYTHONPATH="$PWD/src/python"

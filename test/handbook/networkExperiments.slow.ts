@@ -227,7 +227,7 @@ describe('an experiment on networks', () => {
 
   it.each(
     experiments.flatMap((experiment) =>
-      byTier({ gate: [1], release: [1, 2, 3] }).map((seed) => ({ ...experiment, seed })),
+      byTier({ gate: [1], robustness: [1, 2, 3] }).map((seed) => ({ ...experiment, seed })),
     ),
   )('passes: $headline, at seed $seed', ({ seed, ...experiment }) =>
     expect(resultAt(experiment, seed).status).toBe(OBSERVED.test(experiment.headline) ? 'measured' : 'separated'),

@@ -13,7 +13,7 @@ import { byTier, SEED } from '../support/tiers.ts';
 const experiments = selectRows([])
   .flatMap((row) => surveyRows[row].sweeps ?? [])
   .map(({ theorem, sweep }) => ({ id: theorem, experiment: Object.keys(sweep)[0] }));
-/** The central results that take at most a few seconds. The release suite has the experiments of all theorems. */
+/** The central results that take at most a few seconds. The robustness suite has the experiments of all theorems. */
 const CENTRAL = [
   'composite/subgradient-fixed-step',
   'decentralized/gossip-linear-consensus',
@@ -25,8 +25,8 @@ const CENTRAL = [
   'stability/sgd-convex-uniform',
 ];
 const stored = storedRates.filter((rate) => !isMovedToData(rate, library));
-const selected = byTier({ gate: stored.filter(({ id }) => CENTRAL.includes(id)), release: stored });
-const freshSeeds = byTier({ gate: [], release: [SEED + 1] });
+const selected = byTier({ gate: stored.filter(({ id }) => CENTRAL.includes(id)), robustness: stored });
+const freshSeeds = byTier({ gate: [], robustness: [SEED + 1] });
 
 it('stores a figure for each further sweep of a row, and for each central result', () => {
   const figures = [...stored, ...cellRates(CENTRAL, undefined, 1)];

@@ -9,7 +9,7 @@ import { inputPoints } from './entrances.ts';
 import { corrupt, USER_ERROR } from './spoil.ts';
 
 /** The number of corrupted inputs. */
-const INPUTS = byTier({ gate: 2100, release: 21_000 });
+const INPUTS = byTier({ gate: 2100, robustness: 21_000 });
 const EACH = Math.ceil(INPUTS / inputPoints.length);
 /** The limits on processor seconds, on memory in kilobytes, and on the characters of a message. */
 const LONGEST = 10;

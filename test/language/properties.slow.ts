@@ -24,7 +24,7 @@ import { library } from '../support/library.ts';
 import { byTier } from '../support/tiers.ts';
 import { aboutData, aboutRuns, ITERATIONS, type Names, notations, STANDARD, templates, textOf } from './generators.ts';
 
-const runs = (gate: number) => ({ numRuns: byTier({ gate, release: 10 * gate }) });
+const runs = (gate: number) => ({ numRuns: byTier({ gate, robustness: 10 * gate }) });
 
 /** Returns the IR of the method and the claim as text, with each name replaced by its role. */
 function irOf({ method, system, reading, checked, notation, claims: [claim] }: Theorem, names: Names): string[] {

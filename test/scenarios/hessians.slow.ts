@@ -14,7 +14,7 @@ import { library } from '../support/library.ts';
 import { stated } from '../support/stated.ts';
 import { byTier } from '../support/tiers.ts';
 
-const DRAWS = byTier({ gate: 2, release: 20 });
+const DRAWS = byTier({ gate: 2, robustness: 20 });
 const A = preciseField;
 
 /** Returns the outcomes of all comparisons that the gradient makes. They identify the piece in which a point lies. */

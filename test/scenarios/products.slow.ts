@@ -4,7 +4,7 @@ import { check } from '../../src/api/check.ts';
 import { stated } from '../support/stated.ts';
 import { byTier } from '../support/tiers.ts';
 
-describe.each(byTier({ gate: [1], release: [1, 2, 3] }))('the bound of proximal SGD, with seed %i', (seed) => {
+describe.each(byTier({ gate: [1], robustness: [1, 2, 3] }))('the bound of proximal SGD, with seed %i', (seed) => {
   it.each([
     ['holds', 'x+ = prox(eta*h, x - eta*∇f_i(x))'],
     ['violated', 'x+ = prox(eta/2*h, x - eta*∇f_i(x))'],

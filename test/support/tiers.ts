@@ -1,15 +1,16 @@
-/** Lets a test take fewer cases in the gate than in the release suite; see docs/contributing/development.md. */
+/** Lets a test take fewer cases in the gate than in the other suites; see docs/contributing/development.md. */
 import { hash } from '../../src/numerics/random.ts';
 
 export const isRelease = process.env.BOUNDLAB_RELEASE === '1';
+export const isRobustness = process.env.BOUNDLAB_ROBUSTNESS === '1';
 
 /**
  * The seed of the samples and of the property tests. Its default is fixed, so that an unrelated commit changes neither.
  */
 export const SEED = Number(process.env.SEED || 1);
 
-/** The value `release` in the release suite, and `gate` in all other runs. */
-export const byTier = <T>({ gate, release }: { gate: T; release: T }): T => (isRelease ? release : gate);
+/** More seeds or draws for the robustness suite. All other runs take the value `gate`. */
+export const byTier = <T>({ gate, robustness }: { gate: T; robustness: T }): T => (isRobustness ? robustness : gate);
 
 /**
  * Samples about one case in n, and at least one. A hash of the name decides, so a new case does not change the others.
@@ -20,5 +21,5 @@ export function sample<T>(n: number, cases: readonly T[], nameOf: (item: T) => s
   return cases.filter((_, i) => remainders[i] === least);
 }
 
-/** A sample in the gate, and all cases in the release suite. */
+/** A sample in the gate, and all cases in the other suites. */
 export const oneIn: typeof sample = (n, cases, nameOf) => (isRelease ? cases : sample(n, cases, nameOf));

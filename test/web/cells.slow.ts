@@ -23,7 +23,7 @@ import { cutOff, OPEN_FOLDS, SLIDE_TO_ENDS } from './inPage.ts';
 const browser = hasChromium('the cells of the page') ? await startChromium() : undefined;
 const folder = mkdtempSync(join(tmpdir(), 'boundlab-cells-'));
 /** Adam and RMSProp share theorems. */
-const rows = byTier({ gate: ['adam', 'rmsprop', 'lpf-sgd'], release: selectRows([]) });
+const rows = byTier({ gate: ['adam', 'rmsprop', 'lpf-sgd'], robustness: selectRows([]) });
 const EXACT = 'gd/convex-last-iterate-exact';
 const AT_ZERO = 'sgd/interpolation-convex';
 const LONG_RUN = 'adam/regret-as-printed';
@@ -201,12 +201,12 @@ describe.skipIf(!browser)('the page of the stored survey', () => {
 });
 
 it.runIf(browser)('prints commands that measure the numbers of the page', { timeout: 600_000 }, async () => {
-  const measured = byTier({ gate: ['lpf-sgd'], release: ['sgd', 'sam'] });
+  const measured = byTier({ gate: ['lpf-sgd'], robustness: ['sgd', 'sam'] });
   const survey = ['survey', ...measured, '--seed', '2', '--plot', 'run.html', '--workers', '1'];
   expect((await boundlab(survey, folder)).status).toBe(0);
   await open('run.html', '#/');
   const links = await page.locator('a.cell:has(.drawn)').evaluateAll((all) => all.map((a) => a.getAttribute('href')!));
-  expect(links.length).toBeGreaterThanOrEqual(byTier({ gate: 4, release: 10 }));
+  expect(links.length).toBeGreaterThanOrEqual(byTier({ gate: 4, robustness: 10 }));
   for (const link of oneIn(3, links)) {
     await go(link);
     await soon(textOf('.command code')).toContain(`reproduce ${decodeURIComponent(link.split('cell=')[1])} `);

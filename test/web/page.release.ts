@@ -439,7 +439,7 @@ describe.skipIf(!browser)('the page of a theorem', () => {
   );
 
   it('shows random theorems with symbols instead of words, and a described figure', async () => {
-    const ids = DRAWN.slice(0, byTier({ gate: 12, release: 40 }));
+    const ids = DRAWN.slice(0, byTier({ gate: 12, robustness: 40 }));
     await open('#/false', TALL);
     const screens = await page.evaluate<FirstScreen[]>(firstScreens(ids));
     expect(screens).toHaveLength(ids.length);

@@ -93,7 +93,7 @@ describe('a true linear rate', () => {
     ['coordinates with an offset', shifted, LINEAR],
     ['a dead zone', byCoordinate((x, g, L) => (Math.abs(g) < 1e-12 ? x : x - g / L)), LINEAR],
   ];
-  it.each(byTier({ gate: CASES.slice(0, 2), release: CASES }))(
+  it.each(byTier({ gate: CASES.slice(0, 2), robustness: CASES }))(
     'holds with %s',
     { tags: 'wrong-verdict' },
     (_, solver, claim) => {

@@ -21,7 +21,7 @@ describe('the output of boundlab check', () => {
 describe('boundlab check', () => {
   it('prints one JSON line per verdict, identical for any number of workers', { tags: 'release' }, async () => {
     const ids = [
-      ...byTier({ gate: ['gd/pl-linear'], release: ['gd/convex-*', 'model-compression/quantization-*'] }),
+      ...byTier({ gate: ['gd/pl-linear'], robustness: ['gd/convex-*', 'model-compression/quantization-*'] }),
       'sgd/high-probability-azuma',
       'generalization/massart-finite-class',
     ];
@@ -30,7 +30,7 @@ describe('boundlab check', () => {
     );
     expect(withoutTimings(serial.stdout)).toBe(withoutTimings(parallel.stdout));
     const verdicts = jsonLines<Verdict>(serial);
-    expect(verdicts.length).toBeGreaterThan(byTier({ gate: 2, release: 6 }));
+    expect(verdicts.length).toBeGreaterThan(byTier({ gate: 2, robustness: 6 }));
     for (const verdict of verdicts) {
       expect(verdict).toMatchObject({ schema: 'boundlab/verdict@2', verdict: verdict.expected, seed: 1 });
       expect(verdict.seconds).toBeGreaterThan(0);

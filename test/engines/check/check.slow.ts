@@ -70,7 +70,7 @@ describe('check', () => {
 
   it('draws until a test case satisfies the condition of the claim', () => {
     const { theorem: rare } = stated({ ...text, claim: `${text.claim} when h >= 0.2 and h <= 0.22` });
-    const seeds = Array.from({ length: byTier({ gate: 2, release: 8 }) }, (_, i) => i + 1);
+    const seeds = Array.from({ length: byTier({ gate: 2, robustness: 8 }) }, (_, i) => i + 1);
     const open = seeds.filter((seed) => check('test/mine', rare, library, { seed }).claims[0].verdict !== 'holds');
     expect(open).toEqual([]);
   }, 60_000);

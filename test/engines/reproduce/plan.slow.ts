@@ -86,7 +86,7 @@ const BROKEN: [string, string[]][] = [
   ['distributed/local-sgd-heterogeneous-nonconvex', ISOLATED],
 ];
 
-it.each(byTier({ gate: BROKEN.slice(0, 3), release: BROKEN }))(
+it.each(byTier({ gate: BROKEN.slice(0, 3), robustness: BROKEN }))(
   'exceeds the bound of %s with a broken method',
   { tags: 'release' },
   (id, steps) => {

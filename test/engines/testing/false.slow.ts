@@ -14,7 +14,7 @@ import { byTier } from '../../support/tiers.ts';
 const folder = new URL('./false/', import.meta.url);
 const DOUBTS = ['violated', 'inconclusive'];
 
-const SEEDS = byTier({ gate: [1], release: [1, 2] });
+const SEEDS = byTier({ gate: [1], robustness: [1, 2] });
 
 /** None of these false theorems may get the verdict `holds`, with any seed. */
 describe.each(readdirSync(folder))('the false theorem %s', async (file) => {

@@ -14,7 +14,7 @@ const RUNS = 100;
 const wordsOf = (id: string, seeds: readonly number[]): string[] =>
   seeds.map((seed) => readingOf(answer(id, { seed, runs: RUNS })).word);
 
-const seeds = Array.from({ length: byTier({ gate: 30, release: 200 }) }, (_, i) => i + 1);
+const seeds = Array.from({ length: byTier({ gate: 30, robustness: 200 }) }, (_, i) => i + 1);
 
 it('says that a mean is above its bound by chance', () => {
   const words = wordsOf(REDDI, seeds);

@@ -38,13 +38,13 @@ describe('the search of check', { timeout: 60_000 }, () => {
     byTier({
       gate: ['sgd-pl-exponential', 'decaying-log', 'decaying-pl-max', 'usam-pl-joint', 'heavy-ball-nonconvex'],
       // The budget of check does not suffice for these two.
-      release: Object.keys(ALL).filter((name) => !['error-feedback', 'compressed-differences-root'].includes(name)),
+      robustness: Object.keys(ALL).filter((name) => !['error-feedback', 'compressed-differences-root'].includes(name)),
     }),
   )('proves %s', (name) => {
     expect(stage(ALL[name]).outcome).toBe('holds');
   });
 
-  it.each(byTier({ gate: ['decaying-log'], release: Object.keys(ALL) }))('does not prove the variant of %s', (name) => {
+  it.each(byTier({ gate: ['decaying-log'], robustness: Object.keys(ALL) }))('does not prove the variant of %s', (name) => {
     expect(stage(variantOf(ALL[name])).records).toEqual([]);
   });
 

@@ -23,16 +23,16 @@ describe('the proof search', { timeout: 300_000 }, () => {
     byTier({
       gate: ['gd-least-gradient', 'fista-free-step', 'sgd-strongly-convex', 'optimistic-gradient', 'diana'],
       // The search does not prove this one within a minute.
-      release: Object.keys(TRUE_THEOREMS).filter((name) => name !== 'nesterov-free-step'),
+      robustness: Object.keys(TRUE_THEOREMS).filter((name) => name !== 'nesterov-free-step'),
     }),
   )('proves %s', (name) => {
     expect(search(TRUE_THEOREMS[name])).toMatchObject({ status: 'proved' });
   });
 
-  it.each(byTier({ gate: ['constant-smaller-by-1e-9', 'rate-faster-by-1e-3'], release: Object.keys(FALSE_VARIANTS) }))(
+  it.each(byTier({ gate: ['constant-smaller-by-1e-9', 'rate-faster-by-1e-3'], robustness: Object.keys(FALSE_VARIANTS) }))(
     'does not prove %s',
     (name) => {
-      expect(search(FALSE_VARIANTS[name], { seconds: byTier({ gate: 2, release: 30 }) })).toMatchObject({
+      expect(search(FALSE_VARIANTS[name], { seconds: byTier({ gate: 2, robustness: 30 }) })).toMatchObject({
         status: 'not found',
       });
     },
@@ -163,7 +163,7 @@ describe('the best linear rate', { timeout: 120_000 }, () => {
     expect(rateOf('gd/strongly-convex-distance', { L: 4, mu: 1, eta })).toBeCloseTo((1 - eta) ** 2, 9);
   });
 
-  it.each(byTier({ gate: [0.25], release: [0.25, 0.1] }))(
+  it.each(byTier({ gate: [0.25], robustness: [0.25, 0.1] }))(
     'of the triple momentum method is (1 - sqrt(mu/L))^2 for mu = %d',
     (mu) => {
       expectJustAbove(rateOf('momentum/triple-momentum', { L: 1, mu }), (1 - Math.sqrt(mu)) ** 2);

@@ -11,7 +11,7 @@ import { check } from '../../../support/checkByTests.ts';
 import { library } from '../../../support/library.ts';
 import { byTier } from '../../../support/tiers.ts';
 
-const SEEDS = byTier({ gate: [1], release: [1, 2, 3, 4, 5] });
+const SEEDS = byTier({ gate: [1], robustness: [1, 2, 3, 4, 5] });
 
 /** The descent lemma, or a variant of it. */
 const descent = (claim = 'gap <= gap_{k-1} - gradSquared_{k-1}/(2*L)') =>

@@ -32,7 +32,7 @@ const sgd = (floor: string) =>
     claim: `E[distSquared] <= (1 - eta*mu)^k*D^2 + ${floor}`,
   });
 
-describe.each(byTier({ gate: [1], release: [1, 2, 3] }))('a floor that is too low, with seed %i', (seed) => {
+describe.each(byTier({ gate: [1], robustness: [1, 2, 3] }))('a floor that is too low, with seed %i', (seed) => {
   it('refutes decentralized SGD without communication', () => {
     const text = {
       assumes: [
@@ -64,7 +64,7 @@ describe.each(byTier({ gate: [1], release: [1, 2, 3] }))('a floor that is too lo
   });
 });
 
-describe.each(byTier({ gate: [1], release: [1, 2, 3] }))('a quick check with seed %i', (seed) => {
+describe.each(byTier({ gate: [1], robustness: [1, 2, 3] }))('a quick check with seed %i', (seed) => {
   it.each([
     'decentralized/al-dsgd',
     'decentralized/matcha',

@@ -70,7 +70,7 @@ const FALSE_CLAIMS: Readonly<Record<string, TestText>> = {
 };
 
 /**
- * Further claims of hard kinds, for the release suite: an underflow hides the violation, two scales must be large
+ * Further claims of hard kinds, for the robustness suite: an underflow hides the violation, two scales must be large
  * together, or the start is unstable.
  */
 const RELEASE_CLAIMS: Readonly<Record<string, TestText>> = {
@@ -105,10 +105,10 @@ const RELEASE_CLAIMS: Readonly<Record<string, TestText>> = {
 
 const CLAIMS = [
   ...oneIn(3, Object.entries(FALSE_CLAIMS), ([name]) => name),
-  ...byTier({ gate: [], release: Object.entries(RELEASE_CLAIMS) }),
+  ...byTier({ gate: [], robustness: Object.entries(RELEASE_CLAIMS) }),
 ];
 
-describe.each(byTier({ gate: [1], release: [1, 2] }))('with the seed %i, check refutes', (seed) => {
+describe.each(byTier({ gate: [1], robustness: [1, 2] }))('with the seed %i, check refutes', (seed) => {
   it.each(CLAIMS)('%s', (_, text) => {
     expect(check(stated(text).theorem, { seed }).verdict).toBe('violated');
   });

@@ -13,7 +13,7 @@ import { theorem } from '../../../../src/model/reader/theorem.ts';
 import { byTier } from '../../../support/tiers.ts';
 import { ATOMS, CLAIMS, CLASSES, type Claim, failsOn, NUMERICAL_ATOMS, WITNESSES, type Witness } from './witnesses.ts';
 
-const SAMPLE_SIZE = byTier({ gate: 150, release: 500 });
+const SAMPLE_SIZE = byTier({ gate: 150, robustness: 500 });
 /** The limit is on counted work. It is enough for the true claims below. */
 const SEARCH = { work: 0.27 * WORK_PER_SECOND, simplify: false, partial: false };
 

@@ -34,12 +34,12 @@ export function readingOf({ method, assumes, where, claim: [claim] }: Statement)
 }
 
 /**
- * Requires that nothing is found in the cases that fast-check draws. The release suite draws ten times as many.
+ * Requires that nothing is found in the cases that fast-check draws. The robustness suite draws ten times as many.
  *
  * @param findings - Returns a description of each misreading in a case.
  */
 export function expectNoFinding<T>(cases: readonly T[], draws: number, findings: (item: T) => string[]): void {
-  const count = Math.min(cases.length, byTier({ gate: draws, release: 10 * draws }));
+  const count = Math.min(cases.length, byTier({ gate: draws, robustness: 10 * draws }));
   const drawn = drawOne(fc.subarray([...cases], { minLength: count, maxLength: count }), SEED);
   expect(drawn.flatMap(findings)).toEqual([]);
 }

@@ -153,7 +153,7 @@ describe.each(Object.entries(THEOREMS))('a true theorem: %s', (_, [names, text]:
       fc.pre(changed !== undefined);
       return !isViolated(changed);
     });
-    await fc.assert(staysTrue, { numRuns: byTier({ gate: 4, release: 25 }) });
+    await fc.assert(staysTrue, { numRuns: byTier({ gate: 4, robustness: 25 }) });
   });
 });
 

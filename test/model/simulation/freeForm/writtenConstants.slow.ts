@@ -18,7 +18,7 @@ import { computeHypothesis, premisesOf } from '../../../../src/model/simulation/
 import { stream } from '../../../../src/numerics/random.ts';
 import { byTier } from '../../../support/tiers.ts';
 
-const SCENARIOS_PER_BOUND = byTier({ gate: 6, release: Infinity });
+const SCENARIOS_PER_BOUND = byTier({ gate: 6, robustness: Infinity });
 
 /** Returns instances of scenarios with some facts, evenly spread over the library. */
 function setupsWith(facts: readonly string[], axis: string): ProblemSetup[] {

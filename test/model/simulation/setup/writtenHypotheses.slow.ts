@@ -106,7 +106,7 @@ it.each(['G/(1 - a)', 'G*(1 - a)^2'])(
     const json = { ...spec, claim: `|x+ - x|_inf <= ${bound}/L` };
     // Only the drawn test cases loosen constants, so many draws test more than a long search.
     await fc.assert(property(theoremFromJson(json)), { numRuns: 200 });
-    expect(verdictOf(json, byTier({ gate: true, release: false })).verdict).toBe('holds');
+    expect(verdictOf(json, byTier({ gate: true, robustness: false })).verdict).toBe('holds');
   },
 );
 

@@ -8,7 +8,7 @@ import { ablatedVariants, type FalseVariant, falseVariants, mutated } from './mu
 
 const variants = falseVariants();
 const BATCH_SIZE = 100;
-const BATCHES = byTier({ gate: 1, release: 10 });
+const BATCHES = byTier({ gate: 1, robustness: 10 });
 /** Each seed has its own batches. */
 const batches = Array.from({ length: BATCHES }, (_, i) => (SEED - 1) * BATCHES + i);
 
