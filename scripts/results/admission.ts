@@ -13,13 +13,15 @@ import { reportError, VITEST } from './steps.ts';
 export const THEOREM_RULES = ['test/handbook/core.slow.ts', 'test/handbook/fieldOrder.test.ts'];
 export const ROW_RULES = [
   'test/handbook/surveyRows.slow.ts',
+  'test/handbook/surveyRows.release.ts',
   'test/handbook/experiments.slow.ts',
   'test/survey/wrongMethods.slow.ts',
-  'test/survey/reversedMethods.slow.ts',
-  'test/survey/scalingCells.slow.ts',
+  'test/survey/reversedMethods.release.ts',
+  'test/survey/scalingCells.release.ts',
   'test/survey/orders.slow.ts',
   'test/survey/marks.slow.ts',
   'test/engines/reproduce/cellRates.slow.ts',
+  'test/engines/reproduce/cellRates.release.ts',
 ];
 
 /** One worker suffices, and loads the sources only once. */

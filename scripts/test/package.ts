@@ -238,7 +238,8 @@ it('shrinks a problem on which a solver fails', async () => {
 });
 `;
 
-const olderPeers = process.env.BOUNDLAB_ROBUSTNESS === '1' ? ['fast-check@5.0.1 vitest@4.1.0', 'fast-check@5 vitest@4'] : [];
+const olderPeers =
+  process.env.BOUNDLAB_ROBUSTNESS === '1' ? ['fast-check@5.0.1 vitest@4.1.0', 'fast-check@5 vitest@4'] : [];
 
 for (const peers of ['fast-check@5 vitest@5', ...olderPeers])
   step(`used with ${peers}`, () => {
@@ -252,7 +253,8 @@ for (const peers of ['fast-check@5 vitest@5', ...olderPeers])
     const { stdout } = shell(`${compile} --module nodenext --lib esnext,dom *.test.ts || true`, { cwd });
     assert.doesNotMatch(stdout, /^(error|\w+\.test|node_modules\/boundlab)/m);
 
-    shell('npx vitest run nesterov', { cwd });
+    // An earlier step has run this test with the newest peers.
+    if (olderPeers.includes(peers)) shell('npx vitest run nesterov', { cwd });
     shell('npx vitest run bounds.test --reporter=json --outputFile=results.json', { cwd, status: 1 });
     const [{ assertionResults, message }] = JSON.parse(readFileSync(join(cwd, 'results.json'), 'utf8')).testResults;
     const failures = assertionResults.filter(({ status }) => status === 'failed');

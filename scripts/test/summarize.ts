@@ -1,7 +1,8 @@
 /**
- * `node scripts/test/summarize.ts REPORT SKIPPED [LIMIT]` reads a JSON report of Vitest. It prints the numbers of passed
- * and failed tests, and then the files that failed. The longest files go to stderr, and the skipped tests are added to
- * the file SKIPPED. If all tests together do more than LIMIT seconds of counted work, that counts as one failure.
+ * `node scripts/test/summarize.ts REPORT SKIPPED [LIMIT]` reads a JSON report of Vitest. It prints the numbers of
+ * passed and failed tests, and then the files that failed. The longest files go to stderr, and the skipped tests are
+ * added to the file SKIPPED. If all tests together do more than LIMIT seconds of counted work, that counts as one
+ * failure.
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
@@ -22,7 +23,9 @@ const workOf = ({ assertionResults }: JsonTestResult): number =>
 const longest = testResults.toSorted((a, b) => secondsOf(b) - secondsOf(a)).slice(0, LISTED);
 if (longest.length > 0) console.error('The longest files, with their time and their counted work:');
 for (const file of longest)
-  console.error(`${[secondsOf(file), workOf(file)].map((s) => `${s.toFixed(0).padStart(5)} s`).join('')}  ${nameOf(file)}`);
+  console.error(
+    `${[secondsOf(file), workOf(file)].map((s) => `${s.toFixed(0).padStart(5)} s`).join('')}  ${nameOf(file)}`,
+  );
 
 const work = testResults.reduce((sum, file) => sum + workOf(file), 0);
 const isOverLimit = Boolean(limit) && work > Number(limit);

@@ -17,16 +17,12 @@ interface Attempt {
 
 const ATTEMPTS: Attempt[] = JSON.parse(readFileSync(new URL('firstAttempts.json', import.meta.url), 'utf8'));
 
-it.each(ATTEMPTS)(
-  'finds that $id is $truth',
-  { tags: 'wrong-verdict' },
-  async ({ args, truth, mayRefuse, output = '' }) => {
-    const { status, stdout, stderr } = await boundlab(args, emptyFolder());
-    expect(mayRefuse ? [STATUS[truth], STATUS.invalid] : [STATUS[truth]], stdout + stderr).toContain(status);
-    expect(stdout + stderr).toMatch(new RegExp(output));
-    expect(stdout + stderr).not.toMatch(/\wBase|′|every positive/);
-  },
-);
+it.each(ATTEMPTS)('finds that $id is $truth', async ({ args, truth, mayRefuse, output = '' }) => {
+  const { status, stdout, stderr } = await boundlab(args, emptyFolder());
+  expect(mayRefuse ? [STATUS[truth], STATUS.invalid] : [STATUS[truth]], stdout + stderr).toContain(status);
+  expect(stdout + stderr).toMatch(new RegExp(output));
+  expect(stdout + stderr).not.toMatch(/\wBase|′|every positive/);
+});
 
 describe('check ID --claim', () => {
   const check = (claim: string): string[] => ['check', 'gd/pl-linear', '--claim', claim, '--quick', '--workers', '1'];

@@ -10,8 +10,6 @@ import { perturbation } from '../../scenarios/survey/pruning.ts';
 import { factorize, roundingError } from '../../scenarios/survey/quantization.ts';
 import { RELU, toRows } from '../../scenarios/survey/shared/classifier.ts';
 import { type Architecture, Network, outputsOf, squaredGradients } from '../../scenarios/survey/shared/network.ts';
-import { type ExperimentResult, runFinding } from '../../src/api/survey/findings.ts';
-import { listFindings, selectRows, surveyRows } from '../../src/api/survey/rows.ts';
 import { survey } from '../../src/api/survey/survey.ts';
 import {
   activations,
@@ -29,7 +27,6 @@ import {
   unflatten,
 } from '../../src/math.ts';
 import { type CaseInput, on } from '../../src/model/definitions/caseSpec.ts';
-import type { ExperimentSpec } from '../../src/model/reader/fields/experimentSpec.ts';
 import { comparer } from '../../src/model/simulation/compare/compare.ts';
 import { prepare } from '../../src/model/simulation/run/prepareRuns.ts';
 import { rowScope } from '../../src/model/simulation/run/rowScope.ts';
@@ -39,9 +36,9 @@ import { plainKernels as kernels } from '../../src/numerics/kernels.ts';
 import { seededStreams } from '../../src/numerics/random.ts';
 import { floatField } from '../../src/numerics/spaces/float64.ts';
 import { loadDataset } from '../../src/scenarios.ts';
-import { storedResults } from '../../src/web/data/storedSurvey.ts';
 import { library } from '../support/library.ts';
-import { byTier, oneIn } from '../support/tiers.ts';
+import { byTier } from '../support/tiers.ts';
+import { experiments, OBSERVED, resultAt, withTheorem } from './networkExperimentsFixtures.ts';
 
 const random = seededStreams(1).of('test');
 const normalRows = (count: number, size: number): number[][] =>
@@ -206,23 +203,6 @@ describe('the code of an experiment has the theorem’s values on a small case:'
 });
 
 describe('an experiment on networks', () => {
-  const OBSERVED = /normalization|kernel|own initial weights|Soft labels/;
-  const experiments = selectRows([])
-    .filter((row) => surveyRows[row].group === 'Networks')
-    .flatMap((row) => listFindings(row).map((finding) => ({ row, ...finding })))
-    .filter(({ ablation }) => ablation !== undefined);
-  const withTheorem = experiments.filter(({ headline }) => !OBSERVED.test(headline));
-
-  // Each result takes seconds, and some are needed twice.
-  const results = new Map<string, ExperimentResult>();
-  function resultAt({ row, ...finding }: (typeof experiments)[number], seed: number) {
-    if (seed === 1) return storedResults.experiments[row].find(({ headline }) => headline === finding.headline)!;
-    const key = `${finding.headline} ${seed}`;
-    const result = results.get(key) ?? runFinding(row, finding, seed).experiment;
-    results.set(key, result);
-    return result;
-  }
-
   it('tests a theorem in some cases', () => expect(withTheorem).not.toEqual([]));
 
   it.each(
@@ -232,35 +212,6 @@ describe('an experiment on networks', () => {
   )('passes: $headline, at seed $seed', ({ seed, ...experiment }) =>
     expect(resultAt(experiment, seed).status).toBe(OBSERVED.test(experiment.headline) ? 'measured' : 'separated'),
   );
-
-  it.each([1, 2, 3])(
-    'ends at three times the bound or more if it rounds to nearest, at seed %i',
-    { tags: 'release' },
-    (seed) => {
-      const { points, controls } = resultAt(experiments.find(({ row }) => row === 'quantization')!, seed);
-      expect(controls[0].points.at(-1)!.measured).toBeGreaterThanOrEqual(3 * points.at(-1)!.bound!);
-    },
-  );
-
-  it.each(oneIn(7, withTheorem, ({ row }) => row))(
-    'fails with a twentieth of its bound: $headline',
-    { tags: 'release' },
-    ({ row, ...finding }) => {
-      const observe: ExperimentSpec['observe'] = (values, context) => {
-        const curves = finding.observe!(values, context);
-        return { ...curves, bound: curves.bound.map((bound) => bound / 20) };
-      };
-      expect(runFinding(row, { ...finding, observe }, 1).experiment.status).toBe('bound exceeded');
-    },
-  );
-
-  it('has the same result whether or not another has trained the classifier', { tags: 'release' }, () => {
-    const resultOf = (rows: string[], seed: number) =>
-      survey(rows, { seed, width: 8 }).findLast((line) => 'experiment' in line);
-    const alone = resultOf(['distillation'], 5);
-    resultOf(['distillation'], 6);
-    expect(resultOf(['pruning', 'distillation'], 5)).toEqual(alone);
-  });
 
   it('rejects a width that cannot be divided', () => {
     expect(() => survey(['pruning'], { width: 10 })).toThrow(/multiple of 8/);

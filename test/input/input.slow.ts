@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { asUsageError } from '../../src/cli/terminal/usage.ts';
 import { BoundlabError, UnsupportedError } from '../../src/common/errors.ts';
 import { stream } from '../../src/numerics/random.ts';
-import { byTier, SEED } from '../support/tiers.ts';
+import { byTier, oneIn, SEED } from '../support/tiers.ts';
 import { inputPoints } from './entrances.ts';
 import { corrupt, USER_ERROR } from './spoil.ts';
 
@@ -36,7 +36,7 @@ describe('malformed input', () => {
     vi.restoreAllMocks();
   });
 
-  it.each(inputPoints)(
+  it.each(oneIn(3, inputPoints))(
     'is told in one sentence, soon: $name',
     { timeout: Math.max(60_000, 200 * EACH) },
     async ({ name, valid, enter }) => {

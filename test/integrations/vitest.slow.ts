@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { oneIn } from '../support/tiers.ts';
 import '../../src/vitest.ts';
 import { theorem } from '../../src/model/reader/theorem.ts';
 import { theorems } from '../../theorems/index.ts';
@@ -88,11 +89,13 @@ function runVitest(files: Readonly<Record<string, string>>, ...flags: string[]) 
   return testResults.flatMap(({ assertionResults }: { assertionResults: object[] }) => assertionResults);
 }
 
-it.each([
-  { entry: 'vitest', given: 5000, used: 600_000 },
-  { entry: 'vitest', given: 20_000, used: 20_000 },
-  { entry: 'fast-check', given: 5000, used: 600_000 },
-])('boundlab/$entry turns a timeout of $given ms into $used ms, in each file of a worker', ({ entry, given, used }) => {
+it.each(
+  oneIn(3, [
+    { entry: 'vitest', given: 5000, used: 600_000 },
+    { entry: 'vitest', given: 20_000, used: 20_000 },
+    { entry: 'fast-check', given: 5000, used: 600_000 },
+  ]),
+)('boundlab/$entry turns a timeout of $given ms into $used ms, in each file of a worker', ({ entry, given, used }) => {
   const test = `import 'dist/${entry}.js'; it('has its timeout', ({ task }) => expect(task.timeout).toBe(${used}));`;
   const results = runVitest({ 'a.test.mjs': test, 'b.test.mjs': test }, `--testTimeout=${given}`, '--no-isolate');
   expect(results).toMatchObject([{ status: 'passed' }, { status: 'passed' }]);

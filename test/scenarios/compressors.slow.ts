@@ -15,6 +15,7 @@ import { type Stream, stream } from '../../src/numerics/random.ts';
 import { floatField } from '../../src/numerics/spaces/float64.ts';
 import type { Field, Scalar } from '../../src/numerics/spaces/space.ts';
 import { expectClose } from '../support/expectClose.ts';
+import { oneIn } from '../support/tiers.ts';
 
 const families = { identity, topK, randomK, scaledRandomK, scaledSign, qsgd } as unknown as Record<string, Scenario>;
 const problem = (dim: number): Problem => ({
@@ -60,7 +61,7 @@ function averages(built: Compressor, x: readonly number[], random: Stream) {
   };
 }
 
-describe.each(Object.entries(families))('%s', (name, scenario) => {
+describe.each(oneIn(3, Object.entries(families)))('%s', (name, scenario) => {
   const build = (dim: number, draw: number): Compressor =>
     scenario.build(sample(scenario.instance, draw), problem(dim)) as Compressor;
 

@@ -78,7 +78,7 @@ it('finds ten inline examples of check in the documentation, three of them stoch
 });
 
 describe.skipIf(!browser)('check in the page', { timeout: 300_000 }, () => {
-  it.each(oneIn(4, COMMANDS))('gives the verdict of boundlab check %s', async (documented) => {
+  it.each(oneIn(8, COMMANDS))('gives the verdict of boundlab check %s', async (documented) => {
     const command = withoutLongSearch(`check ${documented}`).slice('check '.length);
     await enter(formOf(command));
     const { stdout } = await boundlab(['check', ...splitWords(command), '--quiet'], folder);

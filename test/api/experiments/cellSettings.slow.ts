@@ -132,7 +132,7 @@ function isIgnored(parts: Parts, base: Reproduction, runWith: (parts: Parts) => 
 
 const cells = listCells().filter(({ rate }) => rate);
 
-describe.each(['its own problem', 'data'])('on %s', (place) => {
+describe.each(oneIn(4, ['its own problem', 'data']))('on %s', (place) => {
   it.each(oneIn(2, cells, nameCell).map((cell) => [nameCell(cell), cell] as const))(
     'each setting of %s takes effect',
     (name, cell) => {

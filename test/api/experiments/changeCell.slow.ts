@@ -3,7 +3,6 @@
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { loadTheorem, Problem, type ReproduceOptions, reproduce, run, theorem } from '../../../src/index.ts';
-import type { Results } from '../../../src/integrations/results.ts';
 
 const NESTEROV = 'momentum/nesterov-strongly-convex';
 
@@ -95,19 +94,7 @@ it('offers the quantities of the noise only if the theorem has noise', () => {
   expect(withUnknownKnob('sgd/nonconvex-fixed-step')).toThrow(/Choose from .*batch/);
 });
 
-const valuesOf = ({ rows }: Results, role = 'method') =>
-  rows.filter((row) => row.role === role).map(({ value }) => value);
-
 describe('a variant of the method', () => {
-  it.each([
-    ['gd:scaling', 'x+ = x - eta*∇f(x)'],
-    ['lpf-sgd:pl', 'i = 1..M; u_i ~ normal; x+ = x - eta*mean_i g_i(x + s*u_i)'],
-  ] as const)('keeps the cell %s, and has the original next to it', { tags: 'release' }, (cell, rule) => {
-    const variant = reproduce(loadTheorem(cell).withMethod(rule));
-    expect(valuesOf(variant)).toEqual(valuesOf(reproduce(cell)));
-    expect(valuesOf(variant, 'control')).toEqual(valuesOf(variant));
-  });
-
   it('fails if it misses the displayed bound', () => {
     const [variant, original] = reproduce(loadTheorem('gd:pl').withMethod('x+ = x - eta/10*∇f(x)')).curves;
     expect(variant.status).toBe('bound exceeded');

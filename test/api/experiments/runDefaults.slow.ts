@@ -49,17 +49,6 @@ it('uses a tight instance only for the horizon that it was built for', () => {
   );
 });
 
-it('measures the train/test gap with 1,000 examples and 10,000 iterations', { tags: 'release' }, () => {
-  const { constants, rows } = simulateTestCase('stability/sgd-convex-uniform', {
-    set: { n: 1000 },
-    steps: 10_000,
-    runs: 10,
-  });
-  expect(constants).toMatchObject({ n: 1000, T: 10_000 });
-  expect(rows.at(-1)!.claims[0]!.ratio).toBeGreaterThan(0);
-  expect(rows.at(-1)!.claims[0]!.ratio).toBeLessThan(1);
-});
-
 const withClaims = Object.keys(library.theorems).filter((id) => library.theorems[id].claims.length > 0);
 
 it.each(oneIn(12, withClaims))('has a default for %s on which a claim applies', (id) => {

@@ -3,22 +3,11 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { problems, property } from '../../../src/fast-check.ts';
 import { diagonalQuadratic, positive, record } from '../../../src/functions.ts';
-import {
-  check,
-  loadTheorem,
-  on,
-  Problem,
-  replay,
-  reproduce,
-  run,
-  type Solver,
-  scenario,
-  theorem,
-} from '../../../src/index.ts';
+import { check, on, Problem, replay, reproduce, run, type Solver, scenario, theorem } from '../../../src/index.ts';
 import { huber } from '../../../src/scenarios.ts';
 import { boundlab, emptyFolder, writeText } from '../../cli/boundlab.ts';
 import { runDetails } from '../../support/runDetails.ts';
-import { CONVEX, descent, FORMS, logCosh } from '../../support/solvers.ts';
+import { CONVEX, descent, logCosh } from '../../support/solvers.ts';
 
 const RULE = 'x+ = x - ∇f(x)/L';
 
@@ -29,12 +18,6 @@ describe('a bound function', () => {
   it('is compared with the worst case, and its rounding is no counterexample', () => {
     expect(check(stated(RULE, 4), { quick: true }).verdict).toBe('holds');
     expect(check(stated(RULE, 4, 2.001), { quick: true }).stages.worstCase).toBe('violated');
-  });
-
-  it('is a property together with a solver', { tags: 'release' }, async () => {
-    const fails = async (factor: number) =>
-      (await runDetails(property(stated(descent(), factor)), { seed: 1, numRuns: 50 })).failed;
-    expect([await fails(4), await fails(40)]).toEqual([false, true]);
   });
 
   it('fails as a property of a solver if it is false only in long runs, and is then shrunk', async () => {
@@ -77,11 +60,6 @@ describe('a bound function', () => {
 });
 
 describe('a solver', () => {
-  it.each(Object.entries(FORMS))('has the rate of its cell if it %s', { tags: 'release' }, (_, wrap) => {
-    const [mine, original] = reproduce(loadTheorem('gd:pl').withMethod(wrap(descent()))).curves;
-    expect(mine.fitted).toBeCloseTo(original.fitted!, 6);
-  });
-
   it('has its bound on a problem without a minimizer', () => {
     const on = Problem.fromFunction(([x]) => [Math.log1p(Math.exp(-x)), [-1 / (1 + Math.exp(x))]], {
       start: [0],

@@ -4,7 +4,7 @@
 import { describe, expect, it } from 'vitest';
 import { check, replay, type Solver, theorem } from '../../../src/index.ts';
 import { descent, lastOnly, minus, nesterov } from '../../support/solvers.ts';
-import { byTier } from '../../support/tiers.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 const STRONG = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'] as const;
 const stated = (method: Solver, claim: string, assumes: readonly string[] = STRONG) =>
@@ -93,25 +93,23 @@ describe('a true linear rate', () => {
     ['coordinates with an offset', shifted, LINEAR],
     ['a dead zone', byCoordinate((x, g, L) => (Math.abs(g) < 1e-12 ? x : x - g / L)), LINEAR],
   ];
-  it.each(byTier({ gate: CASES.slice(0, 2), robustness: CASES }))(
-    'holds with %s',
-    { tags: 'wrong-verdict' },
-    (_, solver, claim) => {
-      const { verdict, claims, counterexample } = check(stated(solver, claim));
-      expect({ verdict, reason: claims[0].reason, counterexample }).toEqual({ verdict: 'holds' });
-    },
-  );
+  it.each(oneIn(12, CASES, ([name]) => name))('holds with %s', (_, solver, claim) => {
+    const { verdict, claims, counterexample } = check(stated(solver, claim));
+    expect({ verdict, reason: claims[0].reason, counterexample }).toEqual({ verdict: 'holds' });
+  });
 });
 
 describe('a false linear rate with a large factor', () => {
   const CUBED = 'gap <= 1000*Delta*(1 - mu/L)^(3*k) when mu < L/2';
   const withoutRestart: Solver = (gradient, x, steps, { L }) => nesterov()(gradient, x, steps, { L } as never);
-  it.each<[string, Solver, string]>([
-    ['a generator', descent(), CUBED],
-    ['a solver that returns its last iterate', lastOnly(descent()), CUBED],
-    ["Nesterov's method without a restart", withoutRestart, 'gap <= 10*L*D^2*(1 - sqrt(mu/L))^k when mu < L/2'],
-    ['a forgotten weight decay', byCoordinate((x, g, L) => x * (1 - 1e-4) - g / L), `${LINEAR} when mu < L/2`],
-  ])('is refuted for %s, with a counterexample that replays', (_, solver, claim) => {
+  it.each<[string, Solver, string]>(
+    oneIn(3, [
+      ['a generator', descent(), CUBED],
+      ['a solver that returns its last iterate', lastOnly(descent()), CUBED],
+      ["Nesterov's method without a restart", withoutRestart, 'gap <= 10*L*D^2*(1 - sqrt(mu/L))^k when mu < L/2'],
+      ['a forgotten weight decay', byCoordinate((x, g, L) => x * (1 - 1e-4) - g / L), `${LINEAR} when mu < L/2`],
+    ]),
+  )('is refuted for %s, with a counterexample that replays', (_, solver, claim) => {
     const subject = stated(solver, claim);
     const { verdict, counterexample } = check(subject);
     expect(verdict).toBe('violated');
@@ -119,7 +117,7 @@ describe('a false linear rate with a large factor', () => {
   });
 });
 
-it('refutes a noise floor that only long runs of a solver reach', { tags: 'wrong-verdict' }, () => {
+it('refutes a noise floor that only long runs of a solver reach', () => {
   const subject = theorem({
     assumes: ['convex', 'smooth(L)', 'minimizer', 'unbiased', 'bounded-variance(sigma2)'],
     parameters: { eta: '(0, 1/(2*L)]' },

@@ -1,6 +1,7 @@
 /** Tests that the problems for a user's solver expose a subtle bug, and raise no false alarm. */
 import { describe, expect, it } from 'vitest';
 import { checkIterate, oracles, type TestProblem, testProblems } from '../../../src/index.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 /** FISTA. The faulty version takes its momentum from the extrapolated point instead of the previous iterate. */
 function fista(problem: TestProblem, steps: number, isFaulty: boolean): readonly number[] {
@@ -23,7 +24,7 @@ function fista(problem: TestProblem, steps: number, isFaulty: boolean): readonly
   return x;
 }
 
-describe.each(['momentum/nesterov-convex', 'composite/fista'])('the problems of %s', (id) => {
+describe.each(oneIn(3, ['momentum/nesterov-convex', 'composite/fista']))('the problems of %s', (id) => {
   const problems = testProblems(id, { count: 30 });
   const failures = (k: number, isFaulty: boolean, claimIndex?: number): TestProblem[] =>
     problems.filter((problem) => {

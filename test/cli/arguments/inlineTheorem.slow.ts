@@ -36,16 +36,6 @@ describe('a theorem stated on the command line', () => {
     expect((await boundlab(['prove', ...lemma])).stdout).toMatch(/Valid +for L > 0, in any dimension$/m);
   });
 
-  it('is refuted or inconclusive if no scenario is known to satisfy a condition', { tags: 'release' }, async () => {
-    const args = ['check', STEP, '--assume', '|∇²f(x)|_F <= M', '--claim', 'gap <= M*D^2', '--json'];
-    // The method diverges with a large step size.
-    expect(await boundlab(args)).toMatchObject({ status: 1, stdout: expect.stringContaining('free-form/spline') });
-    expect(await boundlab([...args, '--where', 'eta <= 1/M'])).toMatchObject({
-      status: 3,
-      stdout: expect.stringContaining('built-in assumption'),
-    });
-  });
-
   it.each([
     [['check', STEP], 'an update rule needs a claim'],
     [['check', STEP, '--assume', 'convex'], '--assume: error: this flag requires --claim'],

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { Ajv } from 'ajv';
 import { expect, it } from 'vitest';
 import { formatTheoremFile } from '../../../src/model/reader/json.ts';
+import { oneIn } from '../../support/tiers.ts';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.ts';
 import { exchange, request } from '../serve/serveClient.ts';
 import { INLINE_EXAMPLES } from './inlineExamples.ts';
@@ -22,7 +23,7 @@ it('finds the examples, and has a schema that rejects a typo', () => {
   expect(fitsSchema({ claim: '1 <= 2', asumes: [] })).toBe(false);
 });
 
-it.each(INLINE_EXAMPLES)('reads $json.claim in one way', async ({ args, json }) => {
+it.each(oneIn(3, INLINE_EXAMPLES))('reads $json.claim in one way', async ({ args, json }) => {
   const reading = await shownReading(args);
   expect(reading.length).toBeGreaterThan(0);
   expect(fitsSchema(json)).toBe(true);

@@ -7,6 +7,7 @@ import type { CounterexampleFile } from '../../../src/cli/theorems/counterexampl
 import type { Replay } from '../../../src/engines/testing/stages/replay.ts';
 import type { Counterexample, Verdict } from '../../../src/engines/testing/verdict/verdict.ts';
 import { check, theorem } from '../../../src/index.ts';
+import { oneIn } from '../../support/tiers.ts';
 import { BOUND, boundlab, type Ended, emptyFolder, jsonLines, writeText, writeTheorem } from '../boundlab.ts';
 
 const TOO_SMALL = 'L*D^2 / (4*k*h + 2.01)';
@@ -36,11 +37,13 @@ describe('a counterexample without a file', () => {
 
   const FIELDS = { assumes: ['convex', 'smooth(L)', 'minimizer'], method: 'x+ = x - ∇f(x)/L' } as const;
 
-  it.each([
-    ['an ordinary claim', ['gap <= L*D^2', 'gap <= L*D^2/9'], {}],
-    ['a single O(...) claim', ['gap = O(L*D^2/k^2)'], { maxConstant: 10 }],
-    ['an O(...) claim after another', ['gap <= L*D^2', 'gap = O(L*D^2/k^2)'], { maxConstant: 10 }],
-  ])('to %s is repeated by the command that the library gives', async (_, claims, options) => {
+  it.each(
+    oneIn(3, [
+      ['an ordinary claim', ['gap <= L*D^2', 'gap <= L*D^2/9'], {}],
+      ['a single O(...) claim', ['gap = O(L*D^2/k^2)'], { maxConstant: 10 }],
+      ['an O(...) claim after another', ['gap <= L*D^2', 'gap = O(L*D^2/k^2)'], { maxConstant: 10 }],
+    ]),
+  )('to %s is repeated by the command that the library gives', async (_, claims, options) => {
     const folder = emptyFolder();
     const spec = { ...FIELDS, claims: Object.fromEntries(claims.map((claim, i) => [`claim${i}`, { claim }])) };
     const source = `import { theorem } from 'boundlab';\nexport default theorem(${JSON.stringify(spec)});`;

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Reproduction } from '../../../src/engines/reproduce/result/reproduction.ts';
 import { exampleFiles } from '../../docs/pages.ts';
+import { oneIn } from '../../support/tiers.ts';
 import { boundlab, emptyFolder, jsonLines, writeText } from '../boundlab.ts';
 
 const NESTEROV = 'momentum/nesterov-convex';
@@ -61,12 +62,14 @@ it.each(['svg', 'html'])('writes a figure as %s', async (extension) => {
   expect(figure).not.toMatch(/<script|NaN|undefined/);
 });
 
-it.each([
-  ['', '', 0, 'SAME RATE'],
-  ['4*k*h + 2', '400*k*h + 2', 1, 'BOUND EXCEEDED'],
-  ['1e4]', '100]', 3, 'INCONCLUSIVE'],
-  ['x - eta*', 'x + eta*', 1, 'BOUND EXCEEDED'],
-])('runs the example of the guide with "%s" replaced by "%s"', async (before, after, status, headline) => {
+it.each(
+  oneIn(3, [
+    ['', '', 0, 'SAME RATE'],
+    ['4*k*h + 2', '400*k*h + 2', 1, 'BOUND EXCEEDED'],
+    ['1e4]', '100]', 3, 'INCONCLUSIVE'],
+    ['x - eta*', 'x + eta*', 1, 'BOUND EXCEEDED'],
+  ]),
+)('runs the example of the guide with "%s" replaced by "%s"', async (before, after, status, headline) => {
   const folder = emptyFolder();
   const path = writeText(folder, 'my-rate.ts', example.replace(before, after));
   const ended = await boundlab(['reproduce', path, '--plot', 'rate.svg'], folder);

@@ -2,6 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { oneIn } from '../../support/tiers.ts';
 import { boundlab, CHEAP_THEOREM, emptyFolder, writeText } from '../boundlab.ts';
 
 const GD = 'gd/pl-linear';
@@ -17,16 +18,18 @@ function project() {
   };
 }
 
-it.each([
-  [`check cheap.ts ${QUICK} --out results`, 'results/cheap.json'],
-  [`run ${GD} --plot index.html`, 'index.html'],
-  [`run ${GD} --plot a.svg`, 'a.svg'],
-  [`run ${GD} --plot a.png`, 'a.png'],
-  [`prove ${GD} --lean Main.lean`, 'Main.lean'],
-  ['worst-case gd/convex-last-iterate-exact --steps 1 --certify', 'gd--convex-last-iterate-exact.certificate.json'],
-  ['report cheap.ts --workers 1', 'handbook.html'],
-  ['report cheap.ts --workers 1 --site site', 'site/page.css'],
-])('%s can be repeated until %s is changed', async (command, file) => {
+it.each(
+  oneIn(4, [
+    [`check cheap.ts ${QUICK} --out results`, 'results/cheap.json'],
+    [`run ${GD} --plot index.html`, 'index.html'],
+    [`run ${GD} --plot a.svg`, 'a.svg'],
+    [`run ${GD} --plot a.png`, 'a.png'],
+    [`prove ${GD} --lean Main.lean`, 'Main.lean'],
+    ['worst-case gd/convex-last-iterate-exact --steps 1 --certify', 'gd--convex-last-iterate-exact.certificate.json'],
+    ['report cheap.ts --workers 1', 'handbook.html'],
+    ['report cheap.ts --workers 1 --site site', 'site/page.css'],
+  ]),
+)('%s can be repeated until %s is changed', async (command, file) => {
   const { folder, run, read } = project();
   expect(await run(command)).toMatchObject({ status: 0 });
   expect(await run(command)).toMatchObject({ status: 0 });

@@ -3,28 +3,31 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { oneIn } from '../../support/tiers.ts';
 import { boundlab, CHEAP_THEOREM, emptyFolder, start, writeText } from '../boundlab.ts';
 
-it.each<readonly [string, boolean]>([
-  ["import 'boundlab/methods'; export const c = Math.sqrt(2);", true],
-  ["export { default as data } from './data.json';", true],
-  ["export const c = (process) => process.env + 'import(fetch)';", true],
-  ["import 'boundlab/external';", false],
-  ["export { readFileSync } from 'fs';", false],
-  ["import { Problem } from 'boundlab'; export const c = () => Problem.fromData('a.csv', {});", false],
-  ...[
-    'process.env.C',
-    'globalThis[name]',
-    'fetch(name)',
-    'import(name)',
-    'require(name)',
-    'eval(name)',
-    'new Function(name)',
-    'import.meta.url',
-    'Date.now()',
-    'Math.random()',
-  ].map((input) => [`export const c = (name) => ${input};`, false] as const),
-])('decides for `%s` whether to reuse the verdict: %s', async (code, isReused) => {
+it.each<readonly [string, boolean]>(
+  oneIn(4, [
+    ["import 'boundlab/methods'; export const c = Math.sqrt(2);", true],
+    ["export { default as data } from './data.json';", true],
+    ["export const c = (process) => process.env + 'import(fetch)';", true],
+    ["import 'boundlab/external';", false],
+    ["export { readFileSync } from 'fs';", false],
+    ["import { Problem } from 'boundlab'; export const c = () => Problem.fromData('a.csv', {});", false],
+    ...[
+      'process.env.C',
+      'globalThis[name]',
+      'fetch(name)',
+      'import(name)',
+      'require(name)',
+      'eval(name)',
+      'new Function(name)',
+      'import.meta.url',
+      'Date.now()',
+      'Math.random()',
+    ].map((input) => [`export const c = (name) => ${input};`, false] as const),
+  ]),
+)('decides for `%s` whether to reuse the verdict: %s', async (code, isReused) => {
   const folder = emptyFolder();
   writeText(folder, 'data.json', '[1]');
   const args = ['check', writeText(folder, 'mine.ts', `${code}\n${CHEAP_THEOREM}`), '--quick', '--out', 'results'];
@@ -50,11 +53,13 @@ async function rerun(command: string, claim: string, changedRule: string) {
   return run(changedRule);
 }
 
-it.each([
-  ['check --quick', 1],
-  ['check --evaluations 1000', 1],
-  ['prove --shard 1/1', 3],
-])('%s notices that a data file has changed', async (command, status) => {
+it.each(
+  oneIn(3, [
+    ['check --quick', 1],
+    ['check --evaluations 1000', 1],
+    ['prove --shard 1/1', 3],
+  ]),
+)('%s notices that a data file has changed', async (command, status) => {
   expect(await rerun(command, 'f(x_{k+1}) <= f(x_k)', 'x+ = x + ∇f(x)/L')).toMatchObject({ status });
 });
 

@@ -3,6 +3,7 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { oneIn } from '../../support/tiers.ts';
 import {
   BOUND,
   boundlab,
@@ -15,6 +16,7 @@ import {
   writeText,
   writeTheorem,
 } from '../boundlab.ts';
+import { SCENARIO } from './userFileFixtures.ts';
 
 /** Writes a file in a temporary folder and checks it. */
 async function checkFile(
@@ -102,7 +104,7 @@ describe('an unusable file', () => {
     ],
   ];
 
-  it.each(cases)('gets an error with its location if it %s', async (_, write, message) => {
+  it.each(oneIn(4, cases))('gets an error with its location if it %s', async (_, write, message) => {
     const folder = emptyFolder();
     const { status, stdout, stderr } = await start(['check', write(folder), '--quiet'], folder).ended;
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
@@ -179,36 +181,7 @@ describe('an invalid theorem', () => {
   });
 });
 
-const SCENARIO = `
-import { scenario } from 'boundlab';
-import { list, positive, real, record, diagonalQuadratic } from 'boundlab/functions';
-export const steepValley = scenario({
-  title: 'steep',
-  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'quadratic'],
-  instance: record({ curvature: positive(0.1, 10), start: list('d', real(-5, 5)) }, { d: [2, 2] }),
-  build: ({ curvature, start }) => ({
-    dim: 2,
-    start,
-    minimizer: [0, 0],
-    minimum: 0,
-    objective: diagonalQuadratic([curvature, curvature / 10]),
-    constants: { mu: curvature / 10, L: curvature },
-  }),
-});
-`;
-const LIE = SCENARIO.replace('L: curvature', 'L: curvature / 10');
-
 describe('a scenario in a file', () => {
-  it('is validated, and used to test the theorems that are named with it', { tags: 'release' }, async () => {
-    const folder = emptyFolder();
-    const path = writeText(folder, 'valley.ts', SCENARIO);
-    const ended = await boundlab(['check', path, 'gd/pl-linear', '--quick', '--json', '--quiet'], folder);
-    expect(ended.status).toBe(0);
-    const [audit, verdict] = jsonLines<{ scenarios: { name: string }[] }>(ended);
-    expect(audit).toMatchObject({ schema: 'boundlab/audit@1', scenario: 'steep-valley', verdict: 'holds' });
-    expect(verdict.scenarios.map(({ name }) => name)).toContain('steep-valley');
-  });
-
   it.each([
     ['smooth(L)', 'smoth(L)', 'unknown assumption "smoth"'],
     ["'smooth(L)'", "'smooth'", '"smooth" has too few constants'],
@@ -223,23 +196,6 @@ describe('a scenario in a file', () => {
     const path = writeText(folder, 'valley.ts', SCENARIO.replace(right, wrong));
     const ended = await boundlab(['check', path, '--quiet'], folder);
     expect(ended).toMatchObject({ status: 2, stderr: expect.stringContaining(message) });
-  });
-
-  it('is reported as invalid if it declares a wrong constant, while the theorem is not refuted', {
-    tags: 'release',
-  }, async () => {
-    const folder = emptyFolder();
-    const path = writeText(folder, 'valley.ts', LIE);
-    const { status, stdout, stderr } = await boundlab(
-      ['check', path, 'gd/convex-last-iterate-exact', '--quiet'],
-      folder,
-    );
-    expect(status).toBe(2);
-    expect(stdout).toMatch(
-      /✗ smooth: "\|∇f\(x\) - ∇f\(y\)\| <= L\*\|x - y\|" is false at x = .*: [\d.]+ is not at most [\d.]+/,
-    );
-    expect(stdout).not.toContain('VIOLATED');
-    expect(stderr).toContain('The scenario is wrong, not gd/convex-last-iterate-exact');
   });
 });
 
@@ -260,7 +216,7 @@ describe('several theorems in a file', () => {
   });
 });
 
-it.each(['1', '2'])('reports each import that never finishes, with %s workers', async (workers) => {
+it.each(oneIn(2, ['1', '2']))('reports each import that never finishes, with %s workers', async (workers) => {
   const folder = emptyFolder();
   const stuck = ['a.ts', 'b.ts'].map((name) =>
     writeText(folder, name, `await new Promise(() => {});\n${CHEAP_THEOREM}`),

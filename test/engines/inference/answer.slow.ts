@@ -10,6 +10,7 @@ import { type Question, questionOf } from '../../../src/engines/inference/query.
 import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
 import { library } from '../../support/library.ts';
 import { ratioAtNewPoint } from '../../support/ratioAtNewPoint.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 function answerTo(question: Question): Answer {
   const work = answering(question);
@@ -44,7 +45,7 @@ const QUESTIONS = {
 };
 
 describe('answering', () => {
-  it.each(Object.entries(QUESTIONS))(
+  it.each(oneIn(3, Object.entries(QUESTIONS)))(
     'finds %s, which also holds at values that it was not fitted to',
     (found, stated) => {
       const question = questionOf(theoremUnderTest('mine', stated, library), 0);

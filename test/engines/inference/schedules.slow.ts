@@ -1,35 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type AnswerOptions, answerQuestions } from '../../../src/engines/inference/answers.ts';
-import { theorem } from '../../../src/model/reader/theorem.ts';
-import { type TheoremUnderTest, theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
-import { library } from '../../support/library.ts';
-
-const asked = (assumed: string, method = 'x+ = x - ?_k*∇f(x)') =>
-  theoremUnderTest(
-    'asked',
-    theorem({ assumes: ['convex', assumed as 'smooth(L)', 'minimizer'], method, claim: 'f(x) - f* <= ?' }),
-    library,
-  );
-
-const answersTo = (underTest: TheoremUnderTest, options: AnswerOptions) =>
-  answerQuestions(underTest, options).map(({ answer }) => answer);
+import { answersTo, asked } from './schedulesFixtures.ts';
 
 describe('an optimized schedule', () => {
-  it('is linear decay to zero for Lipschitz functions, with its bound', { tags: 'release' }, () => {
-    const [schedule, bound] = answersTo(asked('lipschitz(G)'), { proof: false });
-    expect(schedule).toMatchObject({ status: 'fits', formula: '(T - k)*D/(sqrt(T + 1)*(T + 1)*G)' });
-    expect(bound).toMatchObject({ status: 'certified', bound: 'G*D/sqrt(k + 1)' });
-  });
-
-  it('has the best known values for smooth ones', { tags: 'release' }, () => {
-    const [{ status, schedules = [] }] = answersTo(asked('smooth(L)'), { proof: false });
-    expect(status).toBe('none');
-    // Grimmer, Shu & Wang 2024; Zhang & Jiang 2024
-    const known = [8, 15.1639, 23.3137, 32.0824, 41.5443];
-    expect(schedules).toHaveLength(known.length);
-    for (const [i, { value }] of schedules.entries()) expect(1 / value / known[i]).toBeCloseTo(1, 4);
-  });
-
   it('has the momenta of the optimized gradient method', () => {
     const method = 'y+ = x - ∇f(x)/L; x+ = y+ + ?_k*(y+ - y) + ?_k*(y+ - x)';
     const [{ schedules = [] }] = answersTo(asked('smooth(L)', method), { steps: 2 });

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { answer, worstCase } from '../../../src/engines/pep/worstCase.ts';
+import { oneIn } from '../../support/tiers.ts';
 import { isCertified, statedExample } from './examples/example.ts';
 import { FAMILIES } from './examples/index.ts';
 
 /** Of closed formulas, and of published optimal values, which have six digits. */
 const ACCURACY = { formula: 1e-6, found: 1e-4 };
 
-describe.each(Object.entries(FAMILIES))('%s', (_, family) => {
+describe.each(oneIn(4, Object.entries(FAMILIES)))('%s', (_, family) => {
   it.each(Object.entries(family))('%s', (title, example) => {
     const { steps: horizon, at: symbols, found, decimals, tooStrong, dimension } = example;
     const underTest = statedExample(title, example);

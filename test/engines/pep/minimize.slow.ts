@@ -4,6 +4,7 @@ import { gradientDescent } from '../../../src/model/library/methods/gradientStep
 import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
 import { library } from '../../support/library.ts';
 import { stated } from '../../support/stated.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 const handbook = (id: string) => theoremUnderTest(id, library.theorems[id], library);
 const allSteps = handbook('gd/convex-exact-all-steps');
@@ -23,7 +24,7 @@ function balanced(N: number): number {
 }
 
 describe('minimize', () => {
-  it.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
+  it.each(oneIn(3, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))(
     'finds the optimal constant step of gradient descent on smooth convex functions at N = %i',
     (horizon) => {
       const { best, worst, edge } = minimize(allSteps, { horizon }, 'h');

@@ -10,6 +10,7 @@ import { worstCase } from '../../../src/api/worstCase.ts';
 import type { Theorem } from '../../../src/model/definitions/theorem.ts';
 import { theorem } from '../../../src/model/reader/theorem.ts';
 import { explainVerdict } from '../../../src/output/format/explain.ts';
+import { oneIn } from '../../support/tiers.ts';
 import { verdictWithoutSearch } from '../../support/verdictWithoutSearch.ts';
 
 const DESCENT = 'f(x_{k+1}) <= f(x_k)';
@@ -27,54 +28,60 @@ const define = ([step, where, claim = DESCENT, assumes]: Case): Theorem =>
 
 const verdictOf = (defined: Theorem): string => check(defined, { quick: true }).claims[0].verdict;
 
-it.each<Case>([
-  ['b/L', ['-1 <= a <= b <= 1']],
-  ['h/L', ['abs(h) <= 1']],
-  ['h/L', ['c = -1/2', '1 + c*h <= 0']],
-  ['h/L', ['2*h ∈ ℕ']],
-  ['eta', ['eta*L = 3']],
-  ['eta_k', ['eta_k <= 1/L, ∀ k >= 3']],
-  ['eta_k', ['eta_k ∈ ℝ', 'eta_k <= 1/L']],
-  ['eta_k', ['eta_k <= eta_{k+1}', 'eta_0 <= 1/L']],
-  ['b_k/L', ['b_k ∈ ℕ']],
-  ['1/L', ['T >= 0'], 'f(x_T) - f* <= L*D^2/(3*T + 3)', 'convex'],
-  ['1/L', ['a_k = 1/k, ∀ k >= 1'], 'gap <= L*D^2/(3*k + 3)', 'convex'],
-  ['1/L', ['|∇f(x_0)| <= B'], '|∇f(x_k)| <= B/2', 'convex'],
-  ['1/L', ['|x_0 - x*|^2 <= R^2', 'R ∈ ℝ'], '|x_k - x*| <= R', 'convex'],
-])('refutes, and does not prove, a false claim for the step size %s under %j', (...input) => {
+it.each<Case>(
+  oneIn(3, [
+    ['b/L', ['-1 <= a <= b <= 1']],
+    ['h/L', ['abs(h) <= 1']],
+    ['h/L', ['c = -1/2', '1 + c*h <= 0']],
+    ['h/L', ['2*h ∈ ℕ']],
+    ['eta', ['eta*L = 3']],
+    ['eta_k', ['eta_k <= 1/L, ∀ k >= 3']],
+    ['eta_k', ['eta_k ∈ ℝ', 'eta_k <= 1/L']],
+    ['eta_k', ['eta_k <= eta_{k+1}', 'eta_0 <= 1/L']],
+    ['b_k/L', ['b_k ∈ ℕ']],
+    ['1/L', ['T >= 0'], 'f(x_T) - f* <= L*D^2/(3*T + 3)', 'convex'],
+    ['1/L', ['a_k = 1/k, ∀ k >= 1'], 'gap <= L*D^2/(3*k + 3)', 'convex'],
+    ['1/L', ['|∇f(x_0)| <= B'], '|∇f(x_k)| <= B/2', 'convex'],
+    ['1/L', ['|x_0 - x*|^2 <= R^2', 'R ∈ ℝ'], '|x_k - x*| <= R', 'convex'],
+  ]),
+)('refutes, and does not prove, a false claim for the step size %s under %j', (...input) => {
   expect(verdictOf(define(input))).toBe('violated');
   expect(prove(define(input)).status).not.toBe('proved');
 });
 
-it.each<Case>([
-  ['eta', ['eta*L <= 1']],
-  ['eta', ['1 - eta*L ∈ ℝ_+']],
-  ['eta', ['eta^2*L^2 <= 1', 'eta > 0']],
-  ['eta', ['eta*L = 1']],
-  ['eta', ['eta <= 1/L', 'eta*c <= 1', 'c > 0']],
-  ['eta', ['eta*L <= 1', 'eta*mu <= 3'], DESCENT, 'strongly-convex(mu)'],
-  ['(1 + h)/L', ['|h| < 1']],
-  ['a/L', ['a <= b', 'b <= 2']],
-  ['b/L', ['0 < a <= b <= 2']],
-  ['1/(L*b_k)', ['b_k ∈ ℕ']],
-  ['eta', ['eta <= c/L', 'c <= 2']],
-  ['eta', ['eta*L <= 1', '|x_0 - x*|^2 <= R^2'], 'gap <= R^2/(2*eta*k)', 'convex'],
-  ['1/L', ['f(x_0) - f* <= B', 'B > 0'], 'gap <= B'],
-])('proves a true claim for the step size %s under %j', (...input) => {
+it.each<Case>(
+  oneIn(3, [
+    ['eta', ['eta*L <= 1']],
+    ['eta', ['1 - eta*L ∈ ℝ_+']],
+    ['eta', ['eta^2*L^2 <= 1', 'eta > 0']],
+    ['eta', ['eta*L = 1']],
+    ['eta', ['eta <= 1/L', 'eta*c <= 1', 'c > 0']],
+    ['eta', ['eta*L <= 1', 'eta*mu <= 3'], DESCENT, 'strongly-convex(mu)'],
+    ['(1 + h)/L', ['|h| < 1']],
+    ['a/L', ['a <= b', 'b <= 2']],
+    ['b/L', ['0 < a <= b <= 2']],
+    ['1/(L*b_k)', ['b_k ∈ ℕ']],
+    ['eta', ['eta <= c/L', 'c <= 2']],
+    ['eta', ['eta*L <= 1', '|x_0 - x*|^2 <= R^2'], 'gap <= R^2/(2*eta*k)', 'convex'],
+    ['1/L', ['f(x_0) - f* <= B', 'B > 0'], 'gap <= B'],
+  ]),
+)('proves a true claim for the step size %s under %j', (...input) => {
   expect(verdictWithoutSearch(define(input))).toBe('holds');
   expect(prove(define(input)).status).toBe('proved');
 });
 
-it.each<Case>([
-  ['eta_k', ['eta_{k+1} <= eta_k', 'eta_0 <= 1/L']],
-  ['eta_k', ['eta_k*L <= 1']],
-  ['eta_k', ['1/(2*mu) <= eta_k <= 1/L'], DESCENT, 'strongly-convex(mu)'],
-  ['eta_k', ['eta_k <= 1/L, ∀ k >= 3'], `${DESCENT} when k >= 3`],
-  ['eta_k', ['eta_k = c/(k + 1)', 'c > 0', 'eta_k <= 1/L'], 'f(x_k) <= f(x_0)'],
-  ['(2 - (-1)^T)/L', ['T/2 ∈ ℕ']],
-  ['eta_k', ['eta_k > 0', 'eta_k = eta', 'eta <= 1/L'], 'f(x_k) <= f(x_0)'],
-  ['1/L', ['a_k = 1/k, ∀ k >= 1'], 'gap <= Delta*sum_{j=1}^{k} a_j'],
-])('does not refute a true claim for the step size %s under %j', (...input) => {
+it.each<Case>(
+  oneIn(3, [
+    ['eta_k', ['eta_{k+1} <= eta_k', 'eta_0 <= 1/L']],
+    ['eta_k', ['eta_k*L <= 1']],
+    ['eta_k', ['1/(2*mu) <= eta_k <= 1/L'], DESCENT, 'strongly-convex(mu)'],
+    ['eta_k', ['eta_k <= 1/L, ∀ k >= 3'], `${DESCENT} when k >= 3`],
+    ['eta_k', ['eta_k = c/(k + 1)', 'c > 0', 'eta_k <= 1/L'], 'f(x_k) <= f(x_0)'],
+    ['(2 - (-1)^T)/L', ['T/2 ∈ ℕ']],
+    ['eta_k', ['eta_k > 0', 'eta_k = eta', 'eta <= 1/L'], 'f(x_k) <= f(x_0)'],
+    ['1/L', ['a_k = 1/k, ∀ k >= 1'], 'gap <= Delta*sum_{j=1}^{k} a_j'],
+  ]),
+)('does not refute a true claim for the step size %s under %j', (...input) => {
   expect(verdictOf(define(input))).toBe('holds');
 });
 

@@ -38,10 +38,4 @@ describe('a true theorem with a seed that once gave a wrong verdict', () => {
     expect(verdict).toBe(expected);
     expect(Object.values(stages).filter((stage) => !['holds', 'not-applicable'].includes(stage))).toEqual([]);
   });
-
-  it('a NaN after convergence, in a long run of the adversarial search', { tags: ['release'] }, () => {
-    const id = 'landscape/one-relu-unit';
-    const { stages } = check(id, library.theorems[id], library, { seed: 27010813, level: 'full' });
-    expect(stages.search).toBe('holds');
-  });
 });

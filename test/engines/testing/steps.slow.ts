@@ -76,7 +76,7 @@ const STEPS: Record<string, readonly [TestText, string, string]> = {
   ],
 };
 
-it.each(oneIn(2, Object.entries(STEPS), ([name]) => name))('tests a step with %s', (_, [setting, right, wrong]) => {
+it.each(oneIn(4, Object.entries(STEPS), ([name]) => name))('tests a step with %s', (_, [setting, right, wrong]) => {
   expect(verdictWithoutSearch(stated({ ...setting, claim: right }).theorem)).toBe('holds');
   expect(verdictOf({ ...setting, claim: wrong }).verdict).toBe('violated');
 });

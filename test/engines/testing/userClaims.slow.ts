@@ -14,7 +14,6 @@ import { TestRunner } from '../../../src/model/simulation/run/testRunner.ts';
 import { floatField } from '../../../src/numerics/spaces/float64.ts';
 import { explainVerdict } from '../../../src/output/format/explain.ts';
 import { stated, type TestText } from '../../support/stated.ts';
-import { oneIn } from '../../support/tiers.ts';
 
 const CONVEX = ['convex', 'smooth(L)', 'minimizer'];
 const NOISE = ['unbiased', 'bounded-variance(sigma2)'];
@@ -86,21 +85,6 @@ describe('noise that grows with the gap and the gradient', () => {
       const byPaths = leftSide(enumerated);
       expect(Math.abs(byMoments - byPaths), entry.scenario).toBeLessThanOrEqual(1e-9 * byPaths + floatField.epsilon);
     }
-  });
-
-  it.each(
-    oneIn(2, [
-      ['holds', 'alpha*L*M/(2*c)'],
-      ['violated', 'alpha*L*M/(2.1*c)'],
-    ]),
-  )('decides the bound of Bottou, Curtis and Nocedal (2018), Theorem 4.6: %s', (verdict, limit) => {
-    const theorem = theoremFromJson({
-      assumes: ['L-smooth', 'c-strongly convex', 'unbiased', 'E[|g_k|^2] <= M + MG*|∇f(x_k)|^2'],
-      method: 'x_{k+1} = x_k - alpha*g_k',
-      where: ['alpha <= 1/(L*MG)'],
-      claim: `E[f(x_k) - f*] <= ${limit} + (1 - alpha*c)^k*(f(x_0) - f* - ${limit})`,
-    });
-    expect(check(theorem, { quick: verdict === 'holds' }).verdict).toBe(verdict);
   });
 });
 

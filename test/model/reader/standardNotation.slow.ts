@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../src/api/check.ts';
 import { type TheoremJson, theoremFromJson } from '../../../src/model/reader/json.ts';
 import { roundTripChanges } from '../../support/roundTrip.ts';
+import { oneIn } from '../../support/tiers.ts';
 
 const tex = String.raw;
 
@@ -82,7 +83,7 @@ const STATEMENTS: Readonly<Record<string, readonly [Partial<TheoremJson>, string
   ],
 };
 
-describe.each(Object.entries(STATEMENTS))('with %s', (_, [spec, holds, fails]) => {
+describe.each(oneIn(3, Object.entries(STATEMENTS)))('with %s', (_, [spec, holds, fails]) => {
   it('passes a true claim', () => expect(verdictOf({ ...spec, claim: holds })).toBe('holds'));
   it('refutes a false claim', () => expect(verdictOf({ ...spec, claim: fails }, false)).toBe('violated'));
 });

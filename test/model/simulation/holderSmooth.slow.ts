@@ -18,28 +18,6 @@ describe('Hölder smoothness with a symbolic exponent', () => {
     expect(quickly([WRITTEN], descent('1/2')).verdict).toBe('violated');
   });
 
-  it('reaches the constant of the self-bounding inequality, for an exponent that is a number', () => {
-    const assumes = ['holder-smooth(M, 1/2)', 'convex', 'minimizer'];
-    expect(quickly(assumes, '|∇f(x)|^3 <= 2.99*M^2*gap').verdict).toBe('violated');
-    expect(quickly(assumes, '|∇f(x)|^3 <= 3*M^2*gap').verdict).toBe('holds');
-  });
-
-  it('has problems that are bounded below, and neither smooth nor convex', () => {
-    const claim = 'min_{j<k} |∇f(x_j)|^2 <= 2*Delta/(eta*k) + M^4*eta^2/3 when k >= 1';
-    expect(quickly(['holder-smooth(M, 1/2)', 'bounded-below'], claim).verdict).toBe('holds');
-  });
-
-  it('fits the constants of a formula without a name', { tags: 'release' }, () => {
-    const assumes = ['minimizer', '|∇f(x)| <= M*|x - x*|^a'];
-    const claim = 'gap <= M/2*|x - x*|^(1 + a)';
-    expect(check(stated(assumes, claim, ['0 < a <= 1'])).verdict).toBe('violated');
-  });
-
-  it('does not take the overflow of a diverging run for an undefined claim', { tags: 'release' }, () => {
-    const claim = '|∇f(x)|^((1 + a)/a) <= (1 + a)/a*M^(1/a)*gap';
-    expect(check(stated(['convex', 'minimizer', WRITTEN], claim, ['0 < a <= 1'])).verdict).toBe('holds');
-  });
-
   it('still refuses terms whose units differ', () => {
     expect(() => stated(['|∇f(x)| <= M*|x - x*|^a + f(x)'], 'gap >= 0')).toThrow('cannot infer the unit');
   });

@@ -6,17 +6,9 @@ import { check } from '../../../src/index.ts';
 import { proximalOnLine } from '../../../src/model/simulation/setup/proximalOnLine.ts';
 import { floatField as A } from '../../../src/numerics/spaces/float64.ts';
 import { roundTripChanges } from '../../support/roundTrip.ts';
-import { stated } from '../../support/stated.ts';
+import { withBound, withDeviation } from './textbookGeneralizationFixtures.ts';
 
 describe('regularized risk minimization', () => {
-  const withBound = (bound: string) =>
-    stated({
-      assumes: ['convex@each', 'lipschitz(G)@each'],
-      method: 'x+ = argmin_u (f(u) + lambda*|u - x_0|^2)',
-      where: ['lambda > 0'],
-      claim: `E[genGap] <= ${bound}`,
-    }).theorem;
-
   it.each([
     ['u^2', (u: number) => 2 * u, 3, 1],
     ['|u|', Math.sign, 3, 2],
@@ -40,28 +32,12 @@ describe('regularized risk minimization', () => {
   it('refutes a bound below that gap', () => {
     expect(check(withBound('G^2/(4*lambda*n)'), { quick: true }).verdict).toBe('violated');
   });
-
-  it('passes the bound of Shalev-Shwartz and Ben-David (2014)', { tags: 'release' }, () => {
-    expect(check(withBound('2*G^2/(lambda*n)')).verdict).toBe('holds');
-  });
 });
 
 describe('the bound with high probability for losses in [0, M] on a set', () => {
-  const withDeviation = (deviation: string) =>
-    stated({
-      assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', '0 <= f_i(x) <= M, ∀ x ∈ X'],
-      method: 'x+ = proj(x - eta*∇f(x))',
-      where: ['eta <= 2/L', 'b = 2*G^2*eta*T/n', '0 < delta < 1'],
-      claim: `P[genGap <= b + (2*n*b + M)*${deviation}] >= 1 - delta`,
-    }).theorem;
-
   it('holds, and reads back', () => {
     const subject = withDeviation('sqrt(log(1/delta)/(2*n))');
     expect(check(subject, { quick: true }).verdict).toBe('holds');
     expect(roundTripChanges(subject)).toEqual([]);
-  });
-
-  it('is violated with 1/n in place of 1/sqrt(n)', { tags: 'release' }, () => {
-    expect(check(withDeviation('sqrt(log(1/delta)/2)/n')).verdict).toBe('violated');
   });
 });

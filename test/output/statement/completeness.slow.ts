@@ -82,7 +82,7 @@ function changedParts(part: Part, abbreviations: Abbreviations): Part[] {
   );
 }
 
-const inDepth = [...oneIn(10, Object.keys(library.theorems)), ...userForms];
+const inDepth = [...oneIn(30, Object.keys(library.theorems)), ...userForms];
 
 describe.each(allNames)('%s', (name) => {
   it.runIf(inDepth.includes(name))('shows every number and symbol of each part', () => {

@@ -67,15 +67,6 @@ describe('the answer to a query', () => {
     expect(answer({ ...form, claim: claim! }).found!.summary).toBe('sharp');
   });
 
-  it('copies the inferred step size and the limits of the inferred bound', { tags: 'release' }, () => {
-    const copies = Object.values(QUESTIONS).flatMap((form) => answer(form).found ?? []);
-    expect(copies.length).toBeGreaterThan(3);
-    for (const { latex, claim } of copies) if (claim) expect(latex).not.toContain('?');
-    const { latex, only } = answer({ ...descent('f(x) - f* <= ?'), method: 'x+ = x - h*∇f(x)/L', where: '0 < h < 2' })
-      .found!;
-    expect(latex.includes('Suppose')).toBe(only !== undefined);
-  });
-
   it('proves the inferred bound for every k', () => {
     const form = descent('f(x) - f* <= ?');
     expect(answer(form).found!.latex).toContain('Conjecture');

@@ -124,10 +124,4 @@ describe('a point that cannot be run', () => {
       dropped: ['h = 2.2, not in (0, 1]', 'β is not a finite number'],
     });
   });
-
-  it('gives up a computation that would take minutes', { tags: 'release' }, () => {
-    expect(replyAt('model-compression/quantization-low-precision-gd-floor', { 'objective d': 8 })).toMatchObject({
-      message: expect.stringContaining('too long'),
-    });
-  });
 });

@@ -44,9 +44,12 @@ describe('the search of check', { timeout: 60_000 }, () => {
     expect(stage(ALL[name]).outcome).toBe('holds');
   });
 
-  it.each(byTier({ gate: ['decaying-log'], robustness: Object.keys(ALL) }))('does not prove the variant of %s', (name) => {
-    expect(stage(variantOf(ALL[name])).records).toEqual([]);
-  });
+  it.each(byTier({ gate: ['decaying-log'], robustness: Object.keys(ALL) }))(
+    'does not prove the variant of %s',
+    (name) => {
+      expect(stage(variantOf(ALL[name])).records).toEqual([]);
+    },
+  );
 
   it.each([
     ['c > 0', 'eta <= min(1/L, c)'],

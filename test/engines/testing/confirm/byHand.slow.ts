@@ -2,14 +2,13 @@
 
 import { describe, expect, it } from 'vitest';
 import { proveClaim } from '../../../../src/engines/proofs/prove.ts';
-import { check as checkOwn } from '../../../../src/index.ts';
 import { buildSetup } from '../../../../src/model/simulation/setup/buildSetup.ts';
 import { needsOffset } from '../../../../src/model/simulation/setup/offset.ts';
 import { explainVerdict } from '../../../../src/output/format/explain.ts';
 import { check } from '../../../support/checkByTests.ts';
 import { stated, type TestText } from '../../../support/stated.ts';
-
-const GRADIENT_DESCENT = 'x_{k+1} = x_k - ∇f(x_k)/L';
+import { isRelease } from '../../../support/tiers.ts';
+import { checkWith, GRADIENT_DESCENT } from './byHandFixtures.ts';
 
 function verdictOf(text: TestText) {
   const { id, theorem, library } = stated(text);
@@ -88,26 +87,9 @@ describe('a bare value of f', () => {
 });
 
 describe('a late violation', () => {
-  // The worst case of the gap is L*D^2/(4*k + 2), so the bound fails from about k = log(4)*scale on.
-  const checkWith = (scale: number) =>
-    checkOwn(
-      stated({
-        assumes: ['convex', 'smooth(L)', 'minimizer'],
-        method: GRADIENT_DESCENT,
-        claim: `f(x) - f* <= L*D^2*exp(-k/${scale})/(k + 1)`,
-      }).theorem,
-      { seed: 1 },
-    );
-
-  it.each([1e3, 1e4])('is confirmed after %i iterations', { tags: 'wrong-verdict' }, (scale) => {
+  it.each(isRelease ? [1e3, 1e4] : [1e3])('is confirmed after %i iterations', (scale) => {
     const verdict = checkWith(scale);
     expect(verdict.verdict).toBe('violated');
     expect(verdict.counterexample!.at.k).toBeGreaterThan(scale);
-  });
-
-  it('does not pass after 100,000 iterations, which are too many for high precision', { tags: 'release' }, () => {
-    const verdict = checkWith(1e5);
-    expect([verdict.verdict, verdict.passed]).toEqual(['inconclusive', false]);
-    expect(verdict.claims[0].reason).toMatch(/measured\/bound reaches 3\.4\d* in float64/);
   });
 });

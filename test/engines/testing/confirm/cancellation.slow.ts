@@ -39,13 +39,9 @@ describe.each([
 ])('$arithmetic arithmetic', ({ arithmetic, where }) => {
   const about = (claim: string) => ({ parameters: { s: '[600, 700]' }, where, claim }) as TestText;
 
-  it.each([...Object.values(DIFFERENCES), ...OF_OPERATORS])(
-    'does not refute %s >= u/10',
-    { tags: 'wrong-verdict' },
-    (difference) => {
-      expect(checkText(about(`${difference} >= u/10`)).verdict).not.toBe('violated');
-    },
-  );
+  it.each([...Object.values(DIFFERENCES), ...OF_OPERATORS])('does not refute %s >= u/10', (difference) => {
+    expect(checkText(about(`${difference} >= u/10`)).verdict).not.toBe('violated');
+  });
 
   it('confirms a real violation, and is named in the counterexample', () => {
     expect(checkText(about('sqrt(1 + u) <= s/650')).counterexample).toMatchObject({ arithmetic });

@@ -23,7 +23,7 @@ it('refutes a tail bound that falls too fast', () => {
   expect(verdictOf(COINS, claim)).toBe('violated');
 });
 
-it('does not pass a claim whose bounds are all too small to confirm', { tags: 'release' }, () => {
+it('does not pass a claim whose bounds are all too small to confirm', () => {
   expect(verdictOf(GAUSSIAN, 'P[z >= 10] <= exp(-1000 - t)')).toBe('inconclusive');
 });
 

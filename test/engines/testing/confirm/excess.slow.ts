@@ -2,40 +2,25 @@
 
 import { describe, expect, it } from 'vitest';
 import { isTight } from '../../../../src/api/tightness.ts';
-import { testClaim } from '../../../../src/engines/testing/testClaim.ts';
-import { verdictOf } from '../../../../src/engines/testing/verdict/claimResult.ts';
 import { property } from '../../../../src/fast-check.ts';
-import { check, loadTheorem } from '../../../../src/index.ts';
-import { drawPool } from '../../../../src/model/simulation/cases/testCasePool.ts';
+import { check } from '../../../../src/index.ts';
 import { effortOf } from '../../../../src/model/simulation/effort.ts';
 import { TestRunner } from '../../../../src/model/simulation/run/testRunner.ts';
 import { evidenceRows } from '../../../../src/output/format/evidence.ts';
 import { runRaces } from '../../../support/races.ts';
 import { runDetails } from '../../../support/runDetails.ts';
-import { stated, type TestText } from '../../../support/stated.ts';
-
-async function failureOf(text: TestText): Promise<string> {
-  const { errorInstance } = await runDetails(property(stated(text).theorem), {
-    seed: 1,
-    numRuns: 10,
-    endOnFailure: true,
-  });
-  return String(errorInstance);
-}
+import { stated } from '../../../support/stated.ts';
+import { oneIn } from '../../../support/tiers.ts';
+import { failureOf, lateExcess } from './excessFixtures.ts';
 
 describe('property', () => {
-  it.each(['sqrt(a - 1/2) <= 1', 'E[sqrt(a - 1/2 + z^2/100)] <= 2'])('fails for a NaN in %s', async (claim) => {
-    const where = ['0 <= a <= 1', ...(claim.includes('z') ? ['z ~ N(0, 1)'] : [])];
-    expect(await failureOf({ where, claim })).toMatch(/inconclusive.*NaN/s);
-  });
-
-  it('fails for a generalization gap above its bound, which samples cannot refute', {
-    tags: 'release',
-  }, async () => {
-    const tooSmall = loadTheorem('stability/langevin-nonconvex').withClaim('E[genGap] <= G*C/(100*n)*sqrt(beta*eta*k)');
-    const { errorInstance } = await runDetails(property(tooSmall), { seed: 1, numRuns: 10, endOnFailure: true });
-    expect(String(errorInstance)).toMatch(/inconclusive.*exceeds the bound/s);
-  });
+  it.each(oneIn(2, ['sqrt(a - 1/2) <= 1', 'E[sqrt(a - 1/2 + z^2/100)] <= 2']))(
+    'fails for a NaN in %s',
+    async (claim) => {
+      const where = ['0 <= a <= 1', ...(claim.includes('z') ? ['z ~ N(0, 1)'] : [])];
+      expect(await failureOf({ where, claim })).toMatch(/inconclusive.*NaN/s);
+    },
+  );
 
   it('shrinks a violation to another violation, and not to a NaN', async () => {
     const { theorem } = stated({ where: ['0 <= a <= 100'], claim: 'sqrt(a - 2) <= 0.1' });
@@ -52,21 +37,10 @@ describe('property', () => {
 });
 
 describe('a late excess of a mean whose sign is unknown', () => {
-  const lateExcess: TestText = {
-    assumes: ['convex', 'smooth(L)', 'minimizer'],
-    method: ['z_k ~ N(0, I)', 'x_{k+1} = x_k - ∇f(x_k)/L + sqrt(k)*z_k'],
-    testRanges: { T: '1..4' },
-    claim: 'E[|x_k - x*|^2 + sin(|x_k|) + 1] <= 2*D^2 + 50*d',
-  };
-
   it('is left open by the long runs', () => {
     const underTest = stated(lateExcess);
     const { claims } = runRaces(new TestRunner(underTest, 1, effortOf({})), []);
     expect(claims[0].whyUndecided).toContain('exceeds the bound');
-  });
-
-  it('fails the property', { tags: 'release' }, async () => {
-    expect(await failureOf(lateExcess)).toMatch(/inconclusive.*in a run of/s);
   });
 });
 
@@ -75,26 +49,6 @@ it.each([
   ['an underestimated constant', 'stability/langevin-nonconvex'],
 ])('does not take %s for an excess', (_, id) => {
   expect(check(id).stages.search).toBe('holds');
-});
-
-describe('a probability near its bound', { timeout: 120_000 }, () => {
-  function verdictsOf(claim: string, seeds: number, runs?: number): Set<string> {
-    const underTest = stated({ where: ['z ~ Uniform(0, 1)', '1 <= a <= 2'], claim });
-    const effort = effortOf({ runs });
-    const pool = drawPool(underTest, 1, effort)
-      .filter(({ origin }) => origin === 'drawn')
-      .slice(0, 1);
-    const runners = Array.from({ length: seeds }, (_, seed) => new TestRunner(underTest, seed, effort));
-    return new Set(runners.map((runner) => verdictOf(testClaim(runner, underTest.theorem.claims[0], pool))));
-  }
-
-  it('is refuted at every seed if it is 11% too large', () => {
-    expect(verdictsOf('P[a*z <= 0.778*a] >= 0.8', 20)).toEqual(new Set(['violated']));
-  });
-
-  it.each([undefined, 8192])('holds at every seed if it equals the bound, with the limit %s on the runs', (runs) => {
-    expect(verdictsOf('P[a*z <= 0.8*a] >= 0.8', 20, runs)).toEqual(new Set(['holds']));
-  });
 });
 
 it.each([

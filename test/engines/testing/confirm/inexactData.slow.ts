@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { check } from '../../../../src/index.ts';
 import { stated } from '../../../support/stated.ts';
+import { oneIn } from '../../../support/tiers.ts';
 import { verdictWithoutSearch } from '../../../support/verdictWithoutSearch.ts';
 
 const aboutGossip = (claim: string) =>
@@ -13,7 +14,7 @@ const aboutGossip = (claim: string) =>
   }).theorem;
 
 // On three nodes with weights near 1/3, p = 1 - rho^2 is rounded up to 1.
-it.each([1, 2, 3])('accepts the consensus bound of gossip at seed %i', (seed) => {
+it.each(oneIn(3, [1, 2, 3]))('accepts the consensus bound of gossip at seed %i', (seed) => {
   const lemma = aboutGossip('E[mean_i |x_i - x|^2] <= 4*eta^2*G^2*(1 - p)/p^2');
   expect(check(lemma, { quick: true, seed }).verdict).toBe('holds');
 });

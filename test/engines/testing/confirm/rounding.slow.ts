@@ -11,6 +11,7 @@ import { floatField } from '../../../../src/numerics/spaces/float64.ts';
 import { check } from '../../../support/checkByTests.ts';
 import { library } from '../../../support/library.ts';
 import { stated, type TestText } from '../../../support/stated.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const checkText = (text: TestText, scenarios: Library['scenarios'] = library.scenarios) =>
   check('test/rounding', stated(text).theorem, { ...library, scenarios });
@@ -57,7 +58,7 @@ describe('jumps', () => {
   });
 });
 
-describe.each(['strongly-convex/rotated-quadratic', 'data/ridge-regression'])(
+describe.each(oneIn(4, ['strongly-convex/rotated-quadratic', 'data/ridge-regression']))(
   'a run on %s that converges to the rounding error',
   (name) => {
     it.each([

@@ -1,27 +1,10 @@
 /** Long runs of tiny problems refute broken methods and wrong floors, through every entry point. */
 
 import { describe, expect, it } from 'vitest';
-import { property } from '../../../../src/fast-check.ts';
 import { check, replay, theorem } from '../../../../src/index.ts';
-import { drawPool } from '../../../../src/model/simulation/cases/testCasePool.ts';
-import { effortOf } from '../../../../src/model/simulation/effort.ts';
-import { TestRunner } from '../../../../src/model/simulation/run/testRunner.ts';
 import { evidenceRows } from '../../../../src/output/format/evidence.ts';
-import { runRaces } from '../../../support/races.ts';
-import { runDetails } from '../../../support/runDetails.ts';
-import { stated, type TestText } from '../../../support/stated.ts';
-import { byTier } from '../../../support/tiers.ts';
-import { DEVELOPMENT_SET } from '../power/development.ts';
-import { buildFalseTheorem } from '../power/falseTheorem.ts';
-
-function longRunsOf(text: TestText, seed = 1, effort = effortOf({})) {
-  const underTest = stated(text);
-  const pool = drawPool(underTest, seed, { ...effort, settings: 4, testCases: 4 });
-  const { claims, sizes } = runRaces(new TestRunner(underTest, seed, effort), pool);
-  return { refuted: claims.flatMap(({ violation }) => violation ?? []), sizes };
-}
-
-const broken = (id: string) => buildFalseTheorem(DEVELOPMENT_SET.find((entry) => entry.id === id)!);
+import { byTier, oneIn } from '../../../support/tiers.ts';
+import { broken, longRunsOf, refutingParameters } from './longRunsFixtures.ts';
 
 const sgd = (floor: string) =>
   theorem({
@@ -65,13 +48,15 @@ describe.each(byTier({ gate: [1], robustness: [1, 2, 3] }))('a floor that is too
 });
 
 describe.each(byTier({ gate: [1], robustness: [1, 2, 3] }))('a quick check with seed %i', (seed) => {
-  it.each([
-    'decentralized/al-dsgd',
-    'decentralized/matcha',
-    'distributed/fedavg-strongly-convex',
-    'distributed/grawa',
-    'distributed/local-sgd-identical-convex',
-  ])('refutes %s with a broken method', (id) => {
+  it.each(
+    oneIn(3, [
+      'decentralized/al-dsgd',
+      'decentralized/matcha',
+      'distributed/fedavg-strongly-convex',
+      'distributed/grawa',
+      'distributed/local-sgd-identical-convex',
+    ]),
+  )('refutes %s with a broken method', (id) => {
     expect(check(broken(id), { quick: true, seed }).verdict).toBe('violated');
   });
 
@@ -114,18 +99,6 @@ it('gives a counterexample that can be replayed', () => {
   expect(replay(isolated, check(isolated, { quick: true }).counterexample!).verdict).toBe('violated');
 });
 
-it('makes the fast-check property of a broken method fail, on a draw that repeats the search', {
-  tags: 'release',
-}, async () => {
-  const subject = broken('distributed/fedavg-strongly-convex');
-  const { errorInstance, counterexample, numShrinks } = await runDetails(property(subject), { seed: 1, numRuns: 10 });
-  expect(String(errorInstance)).toMatch(/violated: found by the searches of check.*seed: 1.*VIOLATED/s);
-  expect(counterexample![0]).toHaveProperty('searchSeed');
-  expect(numShrinks).toBe(0);
-  const repeated = await runDetails(property(subject), { examples: [counterexample!], numRuns: 1 });
-  expect(String(repeated.errorInstance)).toBe(String(errorInstance));
-});
-
 it('reports the longest horizon and the most workers', () => {
   const verdict = check('distributed/easgd-nonconvex');
   expect(verdict.search?.maxIterations).toBeGreaterThanOrEqual(4096);
@@ -134,28 +107,6 @@ it('reports the longest horizon and the most workers', () => {
 });
 
 describe('the exponent of a size', () => {
-  function refutingParameters(text: TestText) {
-    return longRunsOf(text, 1, effortOf({ isNew: true })).refuted.at(0)?.record.entry.testCase.parameters;
-  }
-
-  it('refutes a drift of local SGD that is linear in the number of local steps', { tags: 'release' }, () => {
-    const parameters = refutingParameters({
-      assumes: [
-        'finite-sum(n)',
-        'smooth(L)@each',
-        'dissimilarity(zeta2)',
-        'pl(mu)',
-        'bounded-below',
-        'unbiased',
-        'bounded-variance(sigma2)',
-      ],
-      method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i y_i', 'x_i+ = x+ if mod(k + 1, H) = 0 else y_i'],
-      where: ['H ∈ ℕ', '0 < eta <= 1/(2*L*H)'],
-      claim: 'E[gap] <= (1 - eta*mu)^k*Delta + (eta*L*sigma2/n + 2*L^2*eta^2*(H - 1)*(sigma2 + zeta2))/(2*mu)',
-    });
-    expect(parameters?.H).toBeGreaterThan(32);
-  });
-
   it('refutes polynomial stability near a local maximum, with a large sample', () => {
     const parameters = refutingParameters({
       assumes: ['smooth(L)', 'lipschitz(G)'],
@@ -170,11 +121,5 @@ describe('the exponent of a size', () => {
       claim: '|x - y| <= 2*G*eta*k/N*(1 + eta*L*k)^2',
     });
     expect(parameters?.N).toBeGreaterThan(32);
-  });
-
-  it('grows the inverse spectral gap, and reports it', { tags: 'release' }, () => {
-    const verdict = check('decentralized/al-dsgd');
-    expect(verdict.search?.maxInverseSpectralGap).toBeGreaterThan(11);
-    expect(evidenceRows(verdict)[0][1]).toContain('inverse spectral gap');
   });
 });

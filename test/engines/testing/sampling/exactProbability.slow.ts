@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { check, replay, theorem } from '../../../../src/index.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const COINS = ['n ∈ ℕ', 'z_1, ..., z_n ~ bernoulli(1/2)'];
 const THREE = ['z_1, ..., z_3 ~ bernoulli(1/2)', 's = sum_{i=1}^3 z_i', 'a > 0'];
@@ -9,23 +10,25 @@ const BIASED = ['0 < p < 1', 'n ∈ ℕ', 'z_1, ..., z_n ~ bernoulli(p)'];
 const MEANS = ['N ∈ ℕ', 'M ∈ ℕ', '0 < p < 1', '0 < eps < 1', 'X_{i,j} ~ bernoulli(p)', 'm_i = 1/N*sum_{j=1}^N X_{i,j}'];
 const DEVIATION = 'P[max_{i=1}^M |m_i - p| > eps]';
 
-it.each([
-  [`${DEVIATION} <= 2*exp(-2*N*eps^2)`, 'violated', MEANS],
-  [`${DEVIATION} <= 2*M*exp(-2*N*eps^2)`, 'holds', MEANS],
-  // The probability equals its bound, or barely exceeds it.
-  ['P[sum_{i=1}^n z_i >= n] <= p^n', 'holds', BIASED],
-  ['P[sum_{i=1}^n z_i >= n] <= 0.9999*p^n', 'violated', BIASED],
-  ['P[sum_{i=1}^n z_i >= 1] >= 1 - (1 - p)^n', 'holds', BIASED],
-  ['P[sum_{i=1}^n z_i >= n] >= 1.0001*p^n', 'violated', BIASED],
-  ['P[a*z <= 0] >= 0.999999999', 'holds', ['a > 0', 'z ~ bernoulli(0.000000001)']],
-  // Some paths are exactly at the threshold.
-  ['P[sum_{i=1}^n z_i/n > 1/2] <= 1/2', 'holds', COINS],
-  ['P[sum_{i=1}^n z_i/n >= 1/2] <= 1/2', 'violated', COINS],
-  ['P[s/3*a >= 2*a/3] <= 0.5', 'holds', THREE],
-  ['P[s/10 > c] <= 0.01', 'holds', [...THREE.slice(0, 2), '0.3 <= c <= 0.7']],
-  // One path has no value.
-  ['P[a*s/s > 2*a] <= 0.01', 'inconclusive', THREE],
-])('%s: %s', (claim, verdict, where) => {
+it.each(
+  oneIn(3, [
+    [`${DEVIATION} <= 2*exp(-2*N*eps^2)`, 'violated', MEANS],
+    [`${DEVIATION} <= 2*M*exp(-2*N*eps^2)`, 'holds', MEANS],
+    // The probability equals its bound, or barely exceeds it.
+    ['P[sum_{i=1}^n z_i >= n] <= p^n', 'holds', BIASED],
+    ['P[sum_{i=1}^n z_i >= n] <= 0.9999*p^n', 'violated', BIASED],
+    ['P[sum_{i=1}^n z_i >= 1] >= 1 - (1 - p)^n', 'holds', BIASED],
+    ['P[sum_{i=1}^n z_i >= n] >= 1.0001*p^n', 'violated', BIASED],
+    ['P[a*z <= 0] >= 0.999999999', 'holds', ['a > 0', 'z ~ bernoulli(0.000000001)']],
+    // Some paths are exactly at the threshold.
+    ['P[sum_{i=1}^n z_i/n > 1/2] <= 1/2', 'holds', COINS],
+    ['P[sum_{i=1}^n z_i/n >= 1/2] <= 1/2', 'violated', COINS],
+    ['P[s/3*a >= 2*a/3] <= 0.5', 'holds', THREE],
+    ['P[s/10 > c] <= 0.01', 'holds', [...THREE.slice(0, 2), '0.3 <= c <= 0.7']],
+    // One path has no value.
+    ['P[a*s/s > 2*a] <= 0.01', 'inconclusive', THREE],
+  ]),
+)('%s: %s', (claim, verdict, where) => {
   const [result] = check(theorem({ where, claim }), { quick: true }).claims;
   expect(result.verdict, result.reason).toBe(verdict);
   expect(result.testMethod).toContain('exact probability');
@@ -37,16 +40,18 @@ it.each([1, 2, 3])('does not pass a claim that fails only through paths at its t
   expect(['violated', 'inconclusive']).toContain(verdict);
 });
 
-it.each([
-  ['P[|x - x0| <= 1.5*B] >= 0.5 when k <= 3', 'holds'],
-  ['P[for all k: |x - x0| <= 1.5*B] >= 0.5 when k <= 3', 'holds'],
-  ['P[|x - x0| > 2.5*B] <= 0.25 when k <= 3', 'holds'],
-  ['P[|x - x0| > 2.5*B] <= 0.24 when k <= 3', 'violated'],
-  ['P[|x - x0| <= 1.5*B] >= 0.3', 'holds'],
-  ['P[for all k: |x - x0| <= 1.5*B] >= 0.3', 'violated'],
-  ['P[|x - x0| > 1.5*B] <= k/4', 'holds'],
-  ['P[|x - x0| > 1.5*B] <= k/5', 'violated'],
-])('on a random walk, %s: %s', (claim, verdict) => {
+it.each(
+  oneIn(4, [
+    ['P[|x - x0| <= 1.5*B] >= 0.5 when k <= 3', 'holds'],
+    ['P[for all k: |x - x0| <= 1.5*B] >= 0.5 when k <= 3', 'holds'],
+    ['P[|x - x0| > 2.5*B] <= 0.25 when k <= 3', 'holds'],
+    ['P[|x - x0| > 2.5*B] <= 0.24 when k <= 3', 'violated'],
+    ['P[|x - x0| <= 1.5*B] >= 0.3', 'holds'],
+    ['P[for all k: |x - x0| <= 1.5*B] >= 0.3', 'violated'],
+    ['P[|x - x0| > 1.5*B] <= k/4', 'holds'],
+    ['P[|x - x0| > 1.5*B] <= k/5', 'violated'],
+  ]),
+)('on a random walk, %s: %s', (claim, verdict) => {
   const walk = theorem({
     assumes: ['convex', 'smooth(L)', 'minimizer'],
     method: ['c ~ 1..2', 'x+ = x + (∇f(x0) if c = 1 else -∇f(x0))/L'],

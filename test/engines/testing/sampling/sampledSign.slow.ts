@@ -3,6 +3,7 @@
 import { expect, it } from 'vitest';
 import { check } from '../../../../src/api/check.ts';
 import { theorem } from '../../../../src/model/reader/theorem.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const checked = (quantity: string, where: readonly string[] = [], samplingBound?: string) =>
   check(
@@ -16,15 +17,17 @@ const checked = (quantity: string, where: readonly string[] = [], samplingBound?
   );
 
 // E[exp(8z - 30)] = e^2 > 7, so all these means are negative.
-it.each([
-  ['a - exp(8*z - 30)', []],
-  ['a + (a - 3)*exp(8*z - 30)', []],
-  ['X', ['X = a - exp(8*z - 30)']],
-  ['h(-exp(8*z - 30))', ['h(a) = 1 + a']],
-  ['sum_{j=0}^{1} (1 + (j - 1)*exp(8*z - 30))', []],
-  ['s_1', ['s_0 = a', 's_{t+1} = s_t - exp(8*z - 30)']],
-  ['a if z < 5 else -10^9', []],
-])('does not refute the true bound on E[%s]', (quantity, where) => {
+it.each(
+  oneIn(3, [
+    ['a - exp(8*z - 30)', []],
+    ['a + (a - 3)*exp(8*z - 30)', []],
+    ['X', ['X = a - exp(8*z - 30)']],
+    ['h(-exp(8*z - 30))', ['h(a) = 1 + a']],
+    ['sum_{j=0}^{1} (1 + (j - 1)*exp(8*z - 30))', []],
+    ['s_1', ['s_0 = a', 's_{t+1} = s_t - exp(8*z - 30)']],
+    ['a if z < 5 else -10^9', []],
+  ]),
+)('does not refute the true bound on E[%s]', (quantity, where) => {
   const result = checked(quantity, where);
   expect(result.verdict).toBe('inconclusive');
   expect(JSON.stringify(result)).toContain('rare negative values');

@@ -4,9 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { check } from '../../../../src/api/check.ts';
 import { theorem } from '../../../../src/model/reader/theorem.ts';
 
-it('needs no sampling bound for a signed quantity whose expectation is exact in the test ranges', {
-  tags: 'release',
-}, () => {
+it('needs no sampling bound for a signed quantity whose expectation is exact in the test ranges', () => {
   const unbiased = theorem({
     parameters: { n: '2..inf', B: '1..inf', a: '(-inf, inf)^n' },
     where: { i_b: '~ 1..n' },

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { check } from '../../../../src/api/check.ts';
 import { type TheoremJson, theoremFromJson } from '../../../../src/model/reader/json.ts';
 import { evidenceRows } from '../../../../src/output/format/evidence.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const checkInline = (spec: TheoremJson, quick = false) => check(theoremFromJson(spec), { quick });
 const rangeLines = (spec: TheoremJson, quick = false) =>
@@ -20,16 +21,18 @@ it.each<TheoremJson>([
   expect(checkInline(spec).verdict).toBe('violated');
 });
 
-it.each<TheoremJson>([
-  { where: ['x ∈ ℝ'], claim: 'exp(x^2)/(1 + exp(x^2)) <= 1' },
-  { where: ['x ∈ ℝ'], claim: 'sign(exp(-x^2)) >= 1' },
-  { where: ['x ∈ ℝ'], claim: '|sin(exp(x))| <= exp(x)' },
-  { where: ['x ∈ ℝ'], claim: '(exp(x) + 2) - (exp(x) + 1) >= 0.5' },
-  { where: ['0 <= x <= 2000'], claim: 'sqrt(1 + 2*exp(-x)) - sqrt(1 + exp(-x)) >= exp(-x)/10' },
-  { where: ['x ∈ ℝ', 'y ∈ ℝ', 'exp(x) <= exp(y)'], claim: 'x <= y' },
-  { where: ['x ∈ ℝ', 'y ∈ ℝ', 'tanh(x) <= tanh(y)'], claim: 'x - y <= 0' },
-  { where: ['x ∈ ℝ^2', 'y ∈ ℝ^2', 'exp(|x|) <= exp(|y|)'], claim: '|x| <= |y| + 1' },
-])('accepts $claim despite overflow and cancellation', (spec) => {
+it.each<TheoremJson>(
+  oneIn(4, [
+    { where: ['x ∈ ℝ'], claim: 'exp(x^2)/(1 + exp(x^2)) <= 1' },
+    { where: ['x ∈ ℝ'], claim: 'sign(exp(-x^2)) >= 1' },
+    { where: ['x ∈ ℝ'], claim: '|sin(exp(x))| <= exp(x)' },
+    { where: ['x ∈ ℝ'], claim: '(exp(x) + 2) - (exp(x) + 1) >= 0.5' },
+    { where: ['0 <= x <= 2000'], claim: 'sqrt(1 + 2*exp(-x)) - sqrt(1 + exp(-x)) >= exp(-x)/10' },
+    { where: ['x ∈ ℝ', 'y ∈ ℝ', 'exp(x) <= exp(y)'], claim: 'x <= y' },
+    { where: ['x ∈ ℝ', 'y ∈ ℝ', 'tanh(x) <= tanh(y)'], claim: 'x - y <= 0' },
+    { where: ['x ∈ ℝ^2', 'y ∈ ℝ^2', 'exp(|x|) <= exp(|y|)'], claim: '|x| <= |y| + 1' },
+  ]),
+)('accepts $claim despite overflow and cancellation', (spec) => {
   expect(checkInline(spec).verdict).toBe('holds');
 });
 

@@ -104,7 +104,7 @@ const RELEASE_CLAIMS: Readonly<Record<string, TestText>> = {
 };
 
 const CLAIMS = [
-  ...oneIn(3, Object.entries(FALSE_CLAIMS), ([name]) => name),
+  ...oneIn(6, Object.entries(FALSE_CLAIMS), ([name]) => name),
   ...byTier({ gate: [], robustness: Object.entries(RELEASE_CLAIMS) }),
 ];
 

@@ -11,6 +11,7 @@ import {
   VarianceTest,
 } from '../../../../src/engines/testing/statistics/betting.ts';
 import { type Stream, stream } from '../../../../src/numerics/random.ts';
+import { oneIn } from '../../../support/tiers.ts';
 import { type LawName, laws } from './laws.ts';
 
 fc.configureGlobal({ seed: 1 });
@@ -56,7 +57,7 @@ const nullLaws = Object.entries(laws).filter(([name]) => name !== 'chi2, d=50');
 const observations = fc.array(fc.double({ min: 0, max: 1e3, noNaN: true }), { minLength: 1, maxLength: 100 });
 
 describe('BettingTest', () => {
-  it.each(nullLaws)('keeps its level at the bound whenever it is looked at: %s', (_name, law) => {
+  it.each(oneIn(3, nullLaws))('keeps its level at the bound whenever it is looked at: %s', (_name, law) => {
     expectLevelKept(law, () => new BettingTest());
   });
 

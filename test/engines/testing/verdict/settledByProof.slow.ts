@@ -7,6 +7,7 @@ import { check, explainVerdict } from '../../../../src/index.ts';
 import { theoremUnderTest } from '../../../../src/model/simulation/setup/theoremUnderTest.ts';
 import { library } from '../../../support/library.ts';
 import { PROVED_BOUND, provedTheorem } from '../../../support/provedTheorem.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 type Changes = Parameters<typeof provedTheorem>[0];
 const report = (changes: Changes): string => explainVerdict(check(provedTheorem(changes), { quick: true }));
@@ -21,13 +22,15 @@ describe('a theorem without a test case', () => {
     },
   );
 
-  it.each<[string, Changes]>([
-    ['no proof', { where, proof: undefined }],
-    ['an untested mutant', { where, mutants: { 'L*D^2/(5*k + 2)': 'too small' } }],
-    ['contradictory ranges', { where: [...where, 'd <= 5'] }],
-    ['a contradictory condition', { claim: `${PROVED_BOUND} when k < 0` }],
-    ['contradictory assumptions', { assumes: ['strongly-convex(mu)', 'smooth(L)', 'lipschitz(G)'] }],
-  ])('is inconclusive with %s', (_, changes) => {
+  it.each<[string, Changes]>(
+    oneIn(3, [
+      ['no proof', { where, proof: undefined }],
+      ['an untested mutant', { where, mutants: { 'L*D^2/(5*k + 2)': 'too small' } }],
+      ['contradictory ranges', { where: [...where, 'd <= 5'] }],
+      ['a contradictory condition', { claim: `${PROVED_BOUND} when k < 0` }],
+      ['contradictory assumptions', { assumes: ['strongly-convex(mu)', 'smooth(L)', 'lipschitz(G)'] }],
+    ]),
+  )('is inconclusive with %s', (_, changes) => {
     expect(report(changes)).toMatch(/^INCONCLUSIVE.*Reason/s);
   });
 

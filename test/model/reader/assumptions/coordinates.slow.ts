@@ -8,6 +8,7 @@ import { theoremFromJson } from '../../../../src/model/reader/json.ts';
 import { theorem } from '../../../../src/model/reader/theorem.ts';
 import { quadratic } from '../../../../src/scenarios.ts';
 import { roundTripChanges } from '../../../support/roundTrip.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 describe('the history of a coordinate', () => {
   /** The gradients g_1, g_2 and g_3 are (16, -8), (12, -4) and (9, -2). */
@@ -56,11 +57,13 @@ describe('the variance of each coordinate', () => {
     expect(roundTripChanges(assuming(formula))).toEqual([]);
   });
 
-  it.each([
-    ['d', 'holds', VARIANCE],
-    ['sqrt(d)', 'violated', VARIANCE],
-    ['sqrt(d)', 'violated', 'E[(∇f(x_k)[i] - g_k[i])^2] <= sigma^2, i = 1..d'],
-  ])('gives the total variance %s*sigma^2 the verdict %s, if %s', (factor, verdict, formula) => {
+  it.each(
+    oneIn(3, [
+      ['d', 'holds', VARIANCE],
+      ['sqrt(d)', 'violated', VARIANCE],
+      ['sqrt(d)', 'violated', 'E[(∇f(x_k)[i] - g_k[i])^2] <= sigma^2, i = 1..d'],
+    ]),
+  )('gives the total variance %s*sigma^2 the verdict %s, if %s', (factor, verdict, formula) => {
     expect(check(assuming(formula, factor), { quick: true }).verdict).toBe(verdict);
   });
 

@@ -6,12 +6,12 @@ import { newFile } from '../../../../src/api/newFile.ts';
 import { resolveJson } from '../../../../src/api/theoremJson.ts';
 import { EXAMPLES } from '../../../../src/model/reader/fields/examples.ts';
 import { headline } from '../../../../src/output/format/explain.ts';
-import { boundlab, emptyFolder, writeText } from '../../../cli/boundlab.ts';
 import { read } from '../../../docs/pages.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const host = { readTemplate: () => '', exists: () => false };
 
-describe.each(EXAMPLES)('the example $name', ({ name, ...json }) => {
+describe.each(oneIn(4, EXAMPLES))('the example $name', ({ name, ...json }) => {
   it('holds without the standard symbols', () => {
     const verdict = check(resolveJson({ ...json, standardSymbols: false }), { quick: true });
     expect(headline(verdict)).toEqual({ label: 'HOLDS', remark: 'no counterexample found with --quick; not proved' });
@@ -19,13 +19,6 @@ describe.each(EXAMPLES)('the example $name', ({ name, ...json }) => {
 
   it('is named in the guide', () => {
     expect(read('docs/how-to/write-a-theorem.md')).toContain(`\`${name}\``);
-  });
-
-  it('holds as the file that `boundlab new` writes', { tags: 'release' }, async () => {
-    const folder = emptyFolder();
-    const { text } = newFile({ kind: 'theorem', name: 'mine', example: name }, host);
-    const path = writeText(folder, 'mine.ts', text);
-    expect(await boundlab(['check', path, '--quick', '--quiet'], folder)).toMatchObject({ status: 0, stderr: '' });
   });
 });
 

@@ -4,6 +4,7 @@
  */
 
 import { it } from 'vitest';
+import { oneIn } from '../../../support/tiers.ts';
 import {
   counterIn,
   expectNoFinding,
@@ -180,10 +181,12 @@ function collisionsAt(place: Place, original: string): string[] {
   });
 }
 
-it.each(STATEMENTS.map((statement) => [show(statement), statement] as const))(
-  'reads each change of %s',
-  (_, statement) => {
-    const original = readingOf(statement)!;
-    expectNoFinding(placesIn(statement, original), 2, (place) => collisionsAt(place, original));
-  },
-);
+it.each(
+  oneIn(
+    4,
+    STATEMENTS.map((statement) => [show(statement), statement] as const),
+  ),
+)('reads each change of %s', (_, statement) => {
+  const original = readingOf(statement)!;
+  expectNoFinding(placesIn(statement, original), 2, (place) => collisionsAt(place, original));
+});

@@ -69,7 +69,7 @@ it('notices a change in each field of each kind of syntax', () => {
 });
 
 /**
- * Each returns the entries of `where` for a changed assumption. generatedChanges.slow.ts changes its symbols and its
+ * Each returns the entries of `where` for a changed assumption. generatedChanges.release.ts changes its symbols and its
  * range.
  */
 const CHANGES: Readonly<Record<string, (formula: string, constant?: string) => string[]>> = {

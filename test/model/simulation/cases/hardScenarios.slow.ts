@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { problems, property } from '../../../../src/fast-check.ts';
 import { check, explainVerdict, theorem, worstCase } from '../../../../src/index.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const quickly = (spec: object) => check(theorem({ title: 'mine', ...spec } as never), { quick: true });
 
@@ -23,16 +24,6 @@ describe('(L0, L1)-smoothness', () => {
     const total = verdict.scenarios.reduce((sum, { instances }) => sum + instances, 0);
     expect(verdict.hardInstances!['generalized-smooth'] / total).toBeCloseTo(0.5, 1);
     expect(explainVerdict(verdict)).toMatch(/^HOLDS.*in no known smaller class than generalized-smooth/s);
-  });
-
-  it('passes a true claim although both sides overflow in every arithmetic', { tags: 'release' }, () => {
-    const subject = theorem({
-      assumes: ['(L0, L1)-smooth', 'bounded-below'],
-      method: 'x+ = x - eta*∇f(x)',
-      where: ['eta > 0'],
-      claim: '|∇f(x)|^2 <= 8*(L0 + 4*L1^2*gap)*gap',
-    });
-    expect(check(subject).verdict).toBe('holds');
   });
 
   it('gets half of the draws of property and problems', async () => {
@@ -68,16 +59,6 @@ it('tests quadratic growth with the nearest minimizer on functions that are not 
   expect([verdictFor('(1 - mu/L)^2'), verdictFor('1/(1 + mu/L)')]).toEqual(['violated', 'holds']);
 });
 
-it('passes a true claim whose left side overflows just before its bound, on data', { tags: 'release' }, () => {
-  const subject = theorem({
-    assumes: ['finite-sum(n)', 'convex@each', 'mean-squared-smooth(L)', 'minimizer'],
-    method: 'x+ = x - eta*∇f(x)',
-    where: ['eta > 0'],
-    claim: 'mean_i |∇f_i(x) - ∇f_i(x*)|^2 <= 2*sqrt(n)*L*gap',
-  });
-  expect(check(subject).verdict).toBe('holds');
-});
-
 describe('bounded gradients on a set', () => {
   it('refute a bound on projected SGD that fails at the first step', () => {
     const { verdict } = quickly({
@@ -102,49 +83,51 @@ describe('bounded gradients on a set', () => {
 
 const EACH = ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each'];
 
-it.each([
-  {
-    name: 'a lemma about g_t = ∇f(x_{t-1})',
-    assumes: ['L-smooth'],
-    method: 'g_t = ∇f(x_{t-1}); x_t = x_{t-1} - eta*g_t; t = 1, ..., T',
-    where: ['eta <= 1/L'],
-    claim: (factor: number) => `|g_t - ∇f(x_t)| <= ${factor}*L*eta*|g_t|`,
-  },
-  {
-    name: 'the stability of SGD with examples and a sum of step sizes',
-    assumes: EACH,
-    method: 'i_t ~ 1..n; w_{t+1} = w_t - alpha_t*∇f(w_t; z_{i_t})',
-    where: ['alpha_t <= 2/L'],
-    claim: (factor: number) => `E[stability] <= ${2 * factor}*G^2/n*sum_{t=1}^{T} alpha_t`,
-  },
-  {
-    name: 'a relative error with a range',
-    assumes: ['smooth(L)'],
-    method: 'any v: |v - ∇f(x)| <= eps*|∇f(x)|; x+ = x - v/L',
-    where: ['0 <= eps < 1'],
-    claim: (factor: number) => `f(x+) <= f(x) - (1 - eps^2)*|∇f(x)|^2/(${2 * factor}*L)`,
-  },
-  {
-    name: 'a compressor by its definition',
-    assumes: ['smooth(L)', 'E[|C(v) - v|^2] <= (1 - delta)*|v|^2'],
-    method: 'x+ = x - C(∇f(x))/L',
-    claim: (factor: number) => `E[f(x_1)] <= f(x_0) - delta*|∇f(x_0)|^2/(${2 * factor}*L)`,
-  },
-  {
-    name: 'a contraction by its definition',
-    assumes: ['|T(x) - T(y)| <= q*|x - y|'],
-    method: 'y_{k+1} = T(y_k)',
-    where: ['q < 1'],
-    claim: (factor: number) => `|y_k - y*| <= (${factor}*q)^k*|y_0 - y*|`,
-  },
-  {
-    name: 'a contraction',
-    assumes: ['lipschitz-operator(q)@T', 'fixed-point'],
-    method: 'x+ = T(x)',
-    where: ['q < 1'],
-    claim: (factor: number) => `|x - x*| <= (${factor}*q)^k*D`,
-  },
-])('passes $name, and refutes half of its bound', ({ name: _, claim, ...spec }) => {
+it.each(
+  oneIn(3, [
+    {
+      name: 'a lemma about g_t = ∇f(x_{t-1})',
+      assumes: ['L-smooth'],
+      method: 'g_t = ∇f(x_{t-1}); x_t = x_{t-1} - eta*g_t; t = 1, ..., T',
+      where: ['eta <= 1/L'],
+      claim: (factor: number) => `|g_t - ∇f(x_t)| <= ${factor}*L*eta*|g_t|`,
+    },
+    {
+      name: 'the stability of SGD with examples and a sum of step sizes',
+      assumes: EACH,
+      method: 'i_t ~ 1..n; w_{t+1} = w_t - alpha_t*∇f(w_t; z_{i_t})',
+      where: ['alpha_t <= 2/L'],
+      claim: (factor: number) => `E[stability] <= ${2 * factor}*G^2/n*sum_{t=1}^{T} alpha_t`,
+    },
+    {
+      name: 'a relative error with a range',
+      assumes: ['smooth(L)'],
+      method: 'any v: |v - ∇f(x)| <= eps*|∇f(x)|; x+ = x - v/L',
+      where: ['0 <= eps < 1'],
+      claim: (factor: number) => `f(x+) <= f(x) - (1 - eps^2)*|∇f(x)|^2/(${2 * factor}*L)`,
+    },
+    {
+      name: 'a compressor by its definition',
+      assumes: ['smooth(L)', 'E[|C(v) - v|^2] <= (1 - delta)*|v|^2'],
+      method: 'x+ = x - C(∇f(x))/L',
+      claim: (factor: number) => `E[f(x_1)] <= f(x_0) - delta*|∇f(x_0)|^2/(${2 * factor}*L)`,
+    },
+    {
+      name: 'a contraction by its definition',
+      assumes: ['|T(x) - T(y)| <= q*|x - y|'],
+      method: 'y_{k+1} = T(y_k)',
+      where: ['q < 1'],
+      claim: (factor: number) => `|y_k - y*| <= (${factor}*q)^k*|y_0 - y*|`,
+    },
+    {
+      name: 'a contraction',
+      assumes: ['lipschitz-operator(q)@T', 'fixed-point'],
+      method: 'x+ = T(x)',
+      where: ['q < 1'],
+      claim: (factor: number) => `|x - x*| <= (${factor}*q)^k*D`,
+    },
+  ]),
+)('passes $name, and refutes half of its bound', ({ name: _, claim, ...spec }) => {
   expect([1, 0.5].map((factor) => quickly({ ...spec, claim: claim(factor) }).verdict)).toEqual(['holds', 'violated']);
 });
 

@@ -18,7 +18,7 @@ describe('a conditional expectation over a batch', { timeout: 120_000 }, () => {
     expect(verdictWith(2).verdict).toBe('violated');
   });
 
-  it('does not hold if all instances with noise were skipped', { tags: 'release' }, () => {
+  it('does not hold if all instances with noise were skipped', () => {
     const { verdict, stageReasons, skippedTests } = verdictWith(9);
     expect(verdict).toBe('inconclusive');
     expect(stageReasons.randomTests).toContain('only instances without noise');

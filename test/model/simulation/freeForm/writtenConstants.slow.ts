@@ -16,7 +16,7 @@ import { scenarioConstants } from '../../../../src/model/simulation/setup/scenar
 import { findViolation } from '../../../../src/model/simulation/setup/spotCheckCondition.ts';
 import { computeHypothesis, premisesOf } from '../../../../src/model/simulation/setup/writtenHypotheses.ts';
 import { stream } from '../../../../src/numerics/random.ts';
-import { byTier } from '../../../support/tiers.ts';
+import { byTier, oneIn } from '../../../support/tiers.ts';
 
 const SCENARIOS_PER_BOUND = byTier({ gate: 6, robustness: Infinity });
 
@@ -44,7 +44,7 @@ function setupsWith(facts: readonly string[], axis: string): ProblemSetup[] {
 // tests.
 const ROWS = [...OF_FUNCTIONS, ...OF_OBJECTIVE, ...OF_NOISE].filter(({ holds }) => !holds.includes('∇²'));
 
-it.each(ROWS)('finds no counterexample to $holds under $needs', (row) => {
+it.each(oneIn(3, ROWS))('finds no counterexample to $holds under $needs', (row) => {
   const needs = row.needs.map(requirement);
   const [condition] = conditionsOf(row.holds, undefined, 'test');
   const setups = setupsWith(

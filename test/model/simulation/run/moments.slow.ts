@@ -14,6 +14,7 @@ import { TestRunner } from '../../../../src/model/simulation/run/testRunner.ts';
 import { moments } from '../../../../src/numerics/sampleMoments.ts';
 import { library } from '../../../support/library.ts';
 import { stated, type TestText } from '../../../support/stated.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const PLAIN = ['strongly-convex(mu)', 'smooth(L)', 'minimizer'];
 const NOISY = [...PLAIN, 'unbiased', 'bounded-variance(sigma2)'];
@@ -107,7 +108,7 @@ const CASES: Record<string, Case> = {
   reshuffling: [SUM, methods.randomReshuffling, BOTH, STEP, false],
 };
 
-it.each(Object.keys(CASES))('computes the expectation for %s, or declines', (name) => {
+it.each(oneIn(3, Object.keys(CASES)))('computes the expectation for %s, or declines', (name) => {
   const [assumes, method, quantity = BOTH, where = [], isAvailable = true] = CASES[name];
   const underTest = stated({ assumes, method, where, claim: `E[${quantity}] <= L` });
   const runner = new TestRunner(underTest, 1, effortOf({}));

@@ -6,7 +6,7 @@ import { check } from '../../../../src/api/check.ts';
 import { property } from '../../../../src/fast-check.ts';
 import { type TheoremJson, theoremFromJson } from '../../../../src/model/reader/json.ts';
 import { roundTripChanges } from '../../../support/roundTrip.ts';
-import { byTier } from '../../../support/tiers.ts';
+import { byTier, oneIn } from '../../../support/tiers.ts';
 
 const tex = String.raw;
 
@@ -84,7 +84,7 @@ const STATEMENTS: Readonly<Record<string, readonly [Partial<TheoremJson>, string
   ],
 };
 
-describe.each(Object.entries(STATEMENTS))('under %s', (_, [spec, holds, fails]) => {
+describe.each(oneIn(3, Object.entries(STATEMENTS)))('under %s', (_, [spec, holds, fails]) => {
   it('passes a true claim', () => expect(verdictOf({ ...spec, claim: holds }).verdict).toBe('holds'));
   it('refutes a false claim', () => expect(verdictOf({ ...spec, claim: fails }, false).verdict).toBe('violated'));
 });
@@ -96,7 +96,6 @@ it('never passes a claim under a hypothesis that follows from no property', () =
 
 it.each(['G/(1 - a)', 'G*(1 - a)^2'])(
   'does not loosen the constants of %s until the hypothesis fails',
-  { tags: 'release' },
   async (bound) => {
     const spec = {
       method: 'x+ = x - ∇f(x)/L',

@@ -25,7 +25,7 @@ describe('a proof of the survey', { timeout: 1_800_000 }, () => {
     ['mutant', () => variants.filter(isOfSurvey)],
     ['ablation', () => SURVEY.flatMap(ablatedVariants)],
   ])('is accepted for no %s of its theorem', (_, list) => {
-    const tried = oneIn(2, list(), ({ name }) => name);
+    const tried = oneIn(6, list(), ({ name }) => name);
     expect(tried).not.toHaveLength(0);
     expect(acceptedOf(tried)).toEqual([]);
   });
@@ -35,7 +35,7 @@ describe('a false variant of a theorem', { timeout: 1_800_000 }, () => {
   it('is not proved by the proof of the theorem', () => {
     const others = variants.filter((variant) => !isOfSurvey(variant));
     expect(others).not.toHaveLength(0);
-    expect(acceptedOf(oneIn(4, others, ({ name }) => name))).toEqual([]);
+    expect(acceptedOf(oneIn(8, others, ({ name }) => name))).toEqual([]);
   });
 
   it.each(batches)('is not proved by a mutation of that proof, in batch %i', (batch) => {

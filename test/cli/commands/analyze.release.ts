@@ -1,0 +1,20 @@
+/** The costly cases of analyze.slow.ts. */
+import { describe, expect, it } from 'vitest';
+import type { AnalysisResult } from '../../../src/api/analyze.ts';
+import { expectWithinGuarantees, json } from './analyzeFixtures.ts';
+
+describe('boundlab analyze', () => {
+  it('uses only theorems without a minimizer for separable classes', async () => {
+    const result = await json<AnalysisResult>('analyze test/engines/data/wine.csv --loss logistic --standardize --all');
+    expect(result).toMatchObject({ minimizer: { status: 'none' }, quantity: 'gradSquared' });
+    expect(result.notes.at(-1)).toContain('linearly separable, so there is no minimizer');
+    expect(result.methods.map(({ theorem }) => theorem).sort()).toEqual([
+      'gd/nonconvex-min-gradient',
+      'sgd/nonconvex-fixed-step',
+    ]);
+    expect(result.theorems).toContain('gd/descent-lemma');
+    for (const id of ['gd/convex-last-iterate-exact', 'distributed/minibatch-sgd-nonconvex'])
+      expect(result.theorems).not.toContain(id);
+    expectWithinGuarantees(result);
+  });
+});
