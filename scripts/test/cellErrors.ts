@@ -1,4 +1,5 @@
 /** Judges the outputs of an executed notebook. */
+import type { Cell, Notebook } from './notebookFormat.ts';
 
 /** A cell shows one of these verdicts if and only if it has the tag `expects-VERDICT`. */
 const FAILURES = ['violated', 'inconclusive'];
@@ -7,20 +8,20 @@ const FAILURES = ['violated', 'inconclusive'];
 const SHOWS = /\b(show|showTable|display|print|plot|console\.(log|table))\(/;
 
 /** Collects the errors of all cells. Output on stderr, such as a warning, counts too. */
-export function cellErrors({ cells }) {
+export function cellErrors({ cells }: Notebook): string[] {
   return cells.flatMap((cell, i) =>
     [...exceptionsOf(cell), ...surprisesOf(cell), ...silenceOf(cell)].map((error) => `cell ${i + 1}: ${error}`),
   );
 }
 
-function exceptionsOf({ outputs = [] }) {
+function exceptionsOf({ outputs = [] }: Cell): string[] {
   return outputs.flatMap((output) => {
     if (output.output_type === 'error') return `${output.ename} ${output.evalue}`;
     return output.name === 'stderr' ? [output.text].flat().join('').trim() : [];
   });
 }
 
-function surprisesOf({ outputs = [], metadata: { tags = [] } }) {
+function surprisesOf({ outputs = [], metadata: { tags = [] } }: Cell): string[] {
   const shown = JSON.stringify(outputs).toLowerCase();
   return FAILURES.flatMap((verdict) => {
     const tag = `expects-${verdict}`;
@@ -31,7 +32,7 @@ function surprisesOf({ outputs = [], metadata: { tags = [] } }) {
   });
 }
 
-function silenceOf({ cell_type, source = [], outputs = [], metadata: { tags = [] } }) {
+function silenceOf({ cell_type, source = [], outputs = [], metadata: { tags = [] } }: Cell): string[] {
   if (cell_type !== 'code') return [];
   // A progress bar leaves an empty text behind.
   const contents = outputs.flatMap(({ text, evalue, data = {} }) => [text, evalue, ...Object.values(data)].flat());

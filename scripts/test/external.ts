@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 
 /** For each check, the targets of the build that it needs, and its command. */
-const CHECKS = {
+const CHECKS: Readonly<Record<string, { build: string; command: string }>> = {
   package: { build: 'tools package', command: 'node scripts/test/package.ts' },
   python: { build: 'package', command: 'bash scripts/test/python.sh' },
   notebooks: { build: 'tools package', command: 'node scripts/test/notebooks.ts' },

@@ -4,7 +4,8 @@
  */
 import { createHash } from 'node:crypto';
 import { crc32, deflateSync } from 'node:zlib';
-import { Resvg } from '@resvg/resvg-js';
+import { type RenderedImage, Resvg } from '@resvg/resvg-js';
+import type { Output } from './notebookFormat.ts';
 
 /** Pixels of the image per CSS pixel. */
 const RESOLUTION = 1.5;
@@ -14,7 +15,7 @@ const SIGNATURE = Buffer.from('89504e470d0a1a0a', 'hex');
 const INDEXED = [8, 3, 0, 0, 0];
 
 /** Returns an output of a cell with a PNG in place of all forms of its figure. */
-export function withStoredImage(output) {
+export function withStoredImage(output: Output): Output {
   const svg = output.data?.['image/svg+xml'];
   if (!svg) return output;
   const markup = [svg].flat().join('');
@@ -34,10 +35,10 @@ export function withStoredImage(output) {
   };
 }
 
-const channels = (color) => [color >> 16, (color >> 8) & 255, color & 255];
+const channels = (color: number): number[] => [color >> 16, (color >> 8) & 255, color & 255];
 
 /** Encodes an image with its most frequent colors, which takes less than half of the bytes of true color. */
-function indexedPng({ width, height, pixels }) {
+function indexedPng({ width, height, pixels }: RenderedImage): Buffer {
   const colors = Uint32Array.from({ length: width * height }, (_, i) => pixels.readUIntBE(4 * i, 3));
   const counts = new Map();
   for (const color of colors) counts.set(color, (counts.get(color) ?? 0) + 1);
@@ -46,7 +47,7 @@ function indexedPng({ width, height, pixels }) {
   const indices = new Map(frequent.map((color) => [color, nearest(palette, channels(color))]));
   // Each row starts with the byte 0, for no filter.
   const rows = Buffer.alloc((width + 1) * height);
-  for (const [i, color] of colors.entries()) rows[i + Math.floor(i / width) + 1] = indices.get(color);
+  for (const [i, color] of colors.entries()) rows[i + Math.floor(i / width) + 1] = indices.get(color)!;
   return Buffer.concat([
     SIGNATURE,
     chunk('IHDR', Buffer.concat([uint32(width), uint32(height), Buffer.from(INDEXED)])),
@@ -56,18 +57,18 @@ function indexedPng({ width, height, pixels }) {
   ]);
 }
 
-function nearest(palette, [red, green, blue]) {
+function nearest(palette: readonly number[][], [red, green, blue]: number[]): number {
   const distances = palette.map(([r, g, b]) => Math.hypot(r - red, g - green, b - blue));
   return distances.indexOf(distances.reduce((a, b) => Math.min(a, b)));
 }
 
-function uint32(value) {
+function uint32(value: number): Buffer {
   const bytes = Buffer.alloc(4);
   bytes.writeUInt32BE(value);
   return bytes;
 }
 
-function chunk(type, content) {
+function chunk(type: string, content: Buffer): Buffer {
   const typed = Buffer.concat([Buffer.from(type), content]);
   return Buffer.concat([uint32(content.length), typed, uint32(crc32(typed))]);
 }

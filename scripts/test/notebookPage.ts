@@ -5,6 +5,7 @@
  * here, replaced by placeholders during the conversion, and restored afterwards.
  */
 import katex from 'katex';
+import type { Notebook, Output } from './notebookFormat.ts';
 
 /** Matches code, which must stay unchanged, or a formula between dollar signs. */
 const CODE_OR_FORMULA = /(```[\s\S]*?```|`[^`]*`)|\$\$([\s\S]+?)\$\$|\$([^$]+?)\$/g;
@@ -15,17 +16,18 @@ const PLACEHOLDER = /@@fragment(\d+)@@/g;
 const ANCHOR = /(id|href)="[^"]*@@fragment[^"]*"/g;
 
 /** Returns the notebook with placeholders, and a function that restores them in the HTML from nbconvert. */
-export function preparePage(notebook) {
-  const fragments = [];
-  const placeholder = (html) => `@@fragment${fragments.push(html) - 1}@@`;
-  const formula = (tex, displayMode) => placeholder(katex.renderToString(tex, { output: 'mathml', displayMode }));
-  const prose = (text) =>
+export function preparePage(notebook: Notebook): { marked: Notebook; finish: (html: string) => string } {
+  const fragments: string[] = [];
+  const placeholder = (html: string): string => `@@fragment${fragments.push(html) - 1}@@`;
+  const formula = (tex: string, displayMode: boolean): string =>
+    placeholder(katex.renderToString(tex, { output: 'mathml', displayMode }));
+  const prose = (text: string): string =>
     text.replace(
       CODE_OR_FORMULA,
       (_, code, display, inline) => code ?? formula(display ?? inline, inline === undefined),
     );
-  const withFolds = (text) => text.replace(FOLD, (tags) => placeholder(tags));
-  const prepareOutput = ({ data, ...output }) => {
+  const withFolds = (text: string): string => text.replace(FOLD, (tags) => placeholder(tags));
+  const prepareOutput = ({ data, ...output }: Output): Output => {
     const markdown = data?.['text/markdown'];
     if (markdown) return { ...output, data: { 'text/markdown': prose(withFolds([markdown].flat().join(''))) } };
     const svg = data?.['image/svg+xml'];
@@ -39,9 +41,9 @@ export function preparePage(notebook) {
   const cells = notebook.cells.map((cell) =>
     cell.cell_type === 'markdown'
       ? { ...cell, source: prose([cell.source].flat().join('')) }
-      : { ...cell, outputs: cell.outputs.map(prepareOutput) },
+      : { ...cell, outputs: cell.outputs?.map(prepareOutput) },
   );
-  const finish = (html) =>
+  const finish = (html: string): string =>
     html
       .replace(/<script[\s\S]*?<\/script>/g, '')
       // The pages are written to report/notebooks, next to the handbook.

@@ -22,7 +22,7 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { createServer } from 'node:net';
+import { type AddressInfo, createServer } from 'node:net';
 import { availableParallelism, tmpdir } from 'node:os';
 import { basename, delimiter, join, relative, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -30,6 +30,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { cellErrors } from './cellErrors.ts';
 import { installedDeno } from './deno.ts';
+import type { Notebook } from './notebookFormat.ts';
 import { withStoredImage } from './notebookImages.ts';
 import { preparePage } from './notebookPage.ts';
 
@@ -52,12 +53,12 @@ const { values, positionals } = parseArgs({
 const folder = resolve(values.folder);
 const pages = resolve(values.pages);
 
-function fail(message) {
+function fail(message: string): never {
   process.stderr.write(`notebooks: ${message}\n`);
   process.exit(2);
 }
 
-function denoKernel() {
+function denoKernel(): object {
   const deno = installedDeno() ?? fail('cannot install Deno from npm.');
   return {
     argv: [deno, 'jupyter', '--kernel', '--conn', '{connection_file}'],
@@ -70,7 +71,7 @@ function denoKernel() {
 }
 
 /** Writes the kernels where Jupyter looks for them: the chosen Python, and Deno if a notebook needs it. */
-function kernelFolder(temporary) {
+function kernelFolder(temporary: string): string {
   const kernels = {
     ...(wanted.some((name) => kernelOf(name) === 'deno') && { deno: denoKernel() }),
     python3: {
@@ -86,9 +87,10 @@ function kernelFolder(temporary) {
   return temporary;
 }
 
-const kernelOf = (name) => JSON.parse(readFileSync(join(folder, `${name}.ipynb`), 'utf8')).metadata.kernelspec.name;
+const kernelOf = (name: string): string =>
+  JSON.parse(readFileSync(join(folder, `${name}.ipynb`), 'utf8')).metadata.kernelspec.name;
 
-function installKernel(temporary) {
+function installKernel(temporary: string): never {
   const args = [
     'kernelspec',
     'install',
@@ -102,22 +104,22 @@ function installKernel(temporary) {
   process.exit(0);
 }
 
-function openNotebooks(app) {
-  const PYTHONPATH = [join(root, 'src', 'python'), env.PYTHONPATH].filter(Boolean).join(delimiter);
+function openNotebooks(app: string): never {
+  const PYTHONPATH = [join(root, 'src', 'python'), process.env.PYTHONPATH].filter(Boolean).join(delimiter);
   // Jupyter serves only the files below its working directory, and the notebooks link to the documentation.
   const start =
     app === 'lab' ? '--LabApp.default_url=/lab/tree/notebooks' : '--JupyterNotebookApp.default_url=/tree/notebooks';
-  const options = { cwd: root, env: { ...env, PYTHONPATH }, stdio: 'inherit' };
+  const options = { cwd: root, env: { ...env, PYTHONPATH }, stdio: 'inherit' } as const;
   process.exit(spawnSync('jupyter', [app, start], options).status ?? 1);
 }
 
 /** Links node_modules/boundlab to the repository, so that notebooks can import 'boundlab'. */
-function linkSelf() {
+function linkSelf(): void {
   const link = join(root, 'node_modules', 'boundlab');
   if (!existsSync(link)) symlinkSync('..', link, 'junction');
 }
 
-async function jupyter(...args) {
+async function jupyter(...args: string[]): Promise<{ status: number; stderr: string }> {
   const child = spawn('jupyter', ['nbconvert', '--log-level=WARN', ...args], {
     cwd: folder,
     env,
@@ -134,12 +136,12 @@ const usedPorts = new Set();
 /**
  * Returns options with free ports for a kernel. If Jupyter chose them, two kernels that start together could collide.
  */
-async function kernelPorts() {
-  const free = [];
+async function kernelPorts(): Promise<string[]> {
+  const free: number[] = [];
   while (free.length < PORTS.length) {
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
-    const { port } = server.address();
+    const { port } = server.address() as AddressInfo;
     server.close();
     await once(server, 'close');
     if (!usedPorts.has(port)) free.push(port);
@@ -152,7 +154,7 @@ async function kernelPorts() {
  * Serializes a notebook without the metadata that changes in every run. The tags, and the field that folds cells, are
  * retained. Each figure is stored as a PNG.
  */
-function serialize(notebook) {
+function serialize(notebook: Notebook): string {
   const cells = notebook.cells.map(({ metadata: { jupyter, tags }, ...cell }) => ({
     ...cell,
     metadata: { jupyter, tags },
@@ -162,7 +164,7 @@ function serialize(notebook) {
 }
 
 /** Exports an executed notebook as HTML. */
-async function writePage(name, notebook) {
+async function writePage(name: string, notebook: Notebook): Promise<void> {
   const { marked, finish } = preparePage(notebook);
   const copy = join(temporary, `${name}-marked.ipynb`);
   writeFileSync(copy, JSON.stringify(marked));
@@ -172,7 +174,7 @@ async function writePage(name, notebook) {
 }
 
 /** Executes a notebook and writes its outputs. Returns whether it ran without errors. */
-async function execute(name) {
+async function execute(name: string): Promise<boolean> {
   const started = performance.now();
   const source = join(folder, `${name}.ipynb`);
   const executed = join(temporary, `${name}.ipynb`);

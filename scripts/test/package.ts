@@ -5,12 +5,12 @@
  * suite adds the oldest peers.
  */
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { publint } from 'publint';
+import type { JsonTestResults } from 'vitest/node';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 /** The limit on the unpacked archive, without its dependencies. */
@@ -23,7 +23,7 @@ const scratch = mkdtempSync(join(base, 'boundlab-package-'));
 process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 
 /** A file URL or a shell would change the name of the parent folder. */
-function makeFolder(name) {
+function makeFolder(name: string): string {
   const path = join(scratch, 'größe (1)', name);
   mkdirSync(path, { recursive: true });
   return path;
@@ -42,25 +42,32 @@ const notCopied = ['.git', 'node_modules', 'report', 'release', 'docs/.vitepress
 cpSync(root, clone, { recursive: true, filter: (path) => !notCopied.includes(path) });
 symlinkSync(join(root, 'node_modules'), join(clone, 'node_modules'));
 
+interface ShellOptions {
+  readonly cwd?: string;
+  /** The expected exit status. */
+  readonly status?: number;
+  readonly timeout?: number;
+}
+
 /** Runs a shell command without the variables that `npm run` sets. */
-function shell(line, { cwd = folder, status = 0, timeout } = {}) {
+function shell(line: string, { cwd = folder, status = 0, timeout }: ShellOptions = {}): SpawnSyncReturns<string> {
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^npm_(package|lifecycle)/.test(name)),
   );
   const run = () => spawnSync('bash', ['--norc', '-ec', line], { cwd, env, encoding: 'utf8', timeout });
   const first = run();
-  const ended = first.error?.code === 'ETIMEDOUT' ? run() : first;
+  const ended = (first.error as NodeJS.ErrnoException | undefined)?.code === 'ETIMEDOUT' ? run() : first;
   assert.equal(ended.status, status, `${line}\n${ended.stdout}\n${ended.stderr}`);
   return ended;
 }
 
-function step(name, work) {
+function step(name: string, work: () => unknown): void {
   const started = performance.now();
   const found = work();
   console.log(`${name}${found ? `: ${found}` : ''} (${((performance.now() - started) / 1000).toFixed(1)} s)`);
 }
 
-const write = (name, text) => writeFileSync(join(folder, name), text);
+const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
 
 const { packages: locked } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8'));
 
@@ -68,11 +75,11 @@ const { packages: locked } = JSON.parse(readFileSync(join(root, 'package-lock.js
 const INSTALL_TIMEOUT = 120_000;
 
 /** Runs an `npm install`. In the gate, a new version in the registry must not change its result. */
-function installIn(cwd, line) {
+function installIn(cwd: string, line: string): SpawnSyncReturns<string> {
   if (isRelease) return shell(line, { cwd, timeout: INSTALL_TIMEOUT });
   // npm keeps the locked versions of the packages that it needs, and drops the others.
   cpSync(join(root, 'package-lock.json'), join(cwd, 'package-lock.json'));
-  const pin = (_, name) => `${name}@${locked[`node_modules/${name}`].version}`;
+  const pin = (_: string, name: string): string => `${name}@${locked[`node_modules/${name}`].version}`;
   return shell(line.replace(/([\w-]+)@\d+/g, pin), { cwd, timeout: INSTALL_TIMEOUT });
 }
 
@@ -84,14 +91,12 @@ step('packed', () => {
   return `${shell('du -k boundlab.tgz').stdout.split('\t')[0]} kB`;
 });
 
-if (isRelease) {
-  const tarball = new Uint8Array(readFileSync(join(folder, 'boundlab.tgz'))).buffer;
-  const { messages } = await publint({ pack: { tarball }, level: 'warning' });
+if (isRelease)
   step('accepted by publint and are-the-types-wrong', () => {
-    assert.deepEqual(messages, []);
-    shell(`'${join(root, 'node_modules', '.bin', 'attw')}' boundlab.tgz --profile esm-only --no-definitely-typed`);
+    const tool = (name: string): string => `'${join(root, 'node_modules', '.bin', name)}'`;
+    shell(`${tool('publint')} run boundlab.tgz --strict`);
+    shell(`${tool('attw')} boundlab.tgz --profile esm-only --no-definitely-typed`);
   });
-}
 
 step('installed', () => {
   write('package.json', '{ "name": "paper", "private": true, "type": "module" }\n');
@@ -104,8 +109,8 @@ step('installed', () => {
   return `${megabytes.toFixed(1)} MB, or ${total} MB with ${shell('ls node_modules').stdout.trim().split('\n').join(', ')}`;
 });
 
-const page = (path) => readFileSync(join(root, 'docs', path), 'utf8');
-const [, tightRate] = /```ts tight-rate\.ts\n([\s\S]*?)```/.exec(page('how-to/write-a-theorem.md'));
+const page = (path: string): string => readFileSync(join(root, 'docs', path), 'utf8');
+const [, tightRate] = /```ts tight-rate\.ts\n([\s\S]*?)```/.exec(page('how-to/write-a-theorem.md'))!;
 
 const tsc = join(root, 'node_modules', isRelease ? 'typescript' : 'typescript-native', 'bin', 'tsc');
 const compile = `'${process.execPath}' '${tsc}' --strict --noEmit --target es2022`;
@@ -137,7 +142,7 @@ const workflow = page('how-to/test-suites.md');
 const [install, check] = [...workflow.matchAll(/^ *- \{ run: (.*) \}$/gm)].map(([, line]) => line);
 
 step('used by the CI job of the guide', () => {
-  const failures = () => /failures="(\d+)"/.exec(readFileSync(join(folder, 'bounds.xml'), 'utf8'))[1];
+  const failures = () => /failures="(\d+)"/.exec(readFileSync(join(folder, 'bounds.xml'), 'utf8'))![1];
   mkdirSync(join(folder, 'bounds'));
   // The guide's theorem needs a long search.
   const inequality = `import { theorem } from 'boundlab';
@@ -155,12 +160,12 @@ export default theorem({ parameters: { a: '[0, 1]' }, claim: 'a^2 <= a' });`;
   return 'passes, reuses unchanged results, and fails for a false bound';
 });
 
-const [, solverTest] = /```ts nesterov\.test\.ts\n([\s\S]*?)```/.exec(workflow);
+const [, solverTest] = /```ts nesterov\.test\.ts\n([\s\S]*?)```/.exec(workflow)!;
 
 step('used by the first test of the guide', () => {
   const cwd = makeFolder('optimizer');
-  const [, installation] = /```sh\n(.*)\n```/.exec(workflow);
-  const [, correct, wrong] = /replace `(.*?)` by `(.*?)`/.exec(workflow);
+  const [, installation] = /```sh\n(.*)\n```/.exec(workflow)!;
+  const [, correct, wrong] = /replace `(.*?)` by `(.*?)`/.exec(workflow)!;
   cpSync(join(folder, 'boundlab.tgz'), join(cwd, 'boundlab-0.tgz'));
   installIn(cwd, `npm init -y && ${installation}`);
   writeFileSync(join(cwd, 'nesterov.test.ts'), solverTest);
@@ -168,7 +173,7 @@ step('used by the first test of the guide', () => {
   writeFileSync(join(cwd, 'nesterov.test.ts'), solverTest.replace(correct, wrong));
   const { stderr } = shell('NO_COLOR=1 npx vitest run', { cwd, status: 1 });
   // The problem that fails may change with each new scenario.
-  const headings = workflow.match(/^Error: expected the solver .*\n\n.*/gm);
+  const headings = workflow.match(/^Error: expected the solver .*\n\n.*/gm)!;
   assert.equal(headings.length, 2);
   for (const heading of headings) assert.ok(stderr.includes(heading), stderr);
   return 'passes, and fails after the bug';
@@ -256,14 +261,15 @@ for (const peers of ['fast-check@5 vitest@5', ...olderPeers])
     // An earlier step has run this test with the newest peers.
     if (olderPeers.includes(peers)) shell('npx vitest run nesterov', { cwd });
     shell('npx vitest run bounds.test --reporter=json --outputFile=results.json', { cwd, status: 1 });
-    const [{ assertionResults, message }] = JSON.parse(readFileSync(join(cwd, 'results.json'), 'utf8')).testResults;
+    const results: JsonTestResults = JSON.parse(readFileSync(join(cwd, 'results.json'), 'utf8'));
+    const [{ assertionResults, message }] = results.testResults;
     const failures = assertionResults.filter(({ status }) => status === 'failed');
     assert.deepEqual(
       failures.map(({ title }) => title),
       ['a false bound'],
       message || JSON.stringify(failures),
     );
-    assert.match(failures[0].failureMessages.join(), /Property failed/);
+    assert.match(failures[0].failureMessages!.join(), /Property failed/);
     return 'the types check, and only the false bound fails';
   });
 

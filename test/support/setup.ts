@@ -4,12 +4,6 @@ import { inject } from 'vitest';
 import { SEED } from './tiers.ts';
 import './saveCoverage.ts';
 
-declare module 'vitest' {
-  interface ProvidedContext {
-    isBuilt: boolean;
-  }
-}
-
 if (!inject('isBuilt')) throw new Error('The build failed. Its errors are printed above.');
 
 /** All property tests use a fixed seed, so that a failure is reproducible. Set SEED to change it. */
