@@ -29,7 +29,7 @@ export function display(where: string, data: Readonly<Record<string, unknown>>, 
       where: `boundlab/notebook, ${where}`,
       problem: 'this works only in a Jupyter notebook with the kernel of Deno',
       advice:
-        'To install the kernel, run `npm install --save-dev deno` and `npx deno jupyter --install`. Outside a ' +
+        'To install the kernel, run `npm run notebooks -- --install-kernel` in a clone of boundlab. Outside a ' +
         'notebook, use `boundlab run ID --plot FILE`, or pass the figure to Plotly.',
     });
   const message = { data, metadata: {}, transient: { display_id: id } };

@@ -41,7 +41,7 @@ export const exampleFiles = (language: string): { name: string; text: string }[]
 export const worstCaseExamples = (): { name: string; text: string; command: string; printed: string }[] =>
   [
     ...read('docs/how-to/worst-cases.md').matchAll(
-      /^```ts (\S+)\n([\s\S]*?)^```\n\n```sh\n\$ boundlab (.*)\n([\s\S]*?)^```$/gm,
+      /^```ts (\S+)\n([\s\S]*?)^```\n\n```sh\n\$ npx boundlab (.*)\n([\s\S]*?)^```$/gm,
     ),
   ].map(([, name, text, command, printed]) => ({ name, text, command, printed }));
 

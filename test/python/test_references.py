@@ -8,7 +8,7 @@ from pathlib import Path
 import boundlab as bl
 import pytest
 
-GUIDE = (Path(__file__).parents[2] / "docs/how-to/test-suites.md").read_text("utf-8")
+GUIDE = (Path(__file__).parents[2] / "docs/how-to/python.md").read_text("utf-8")
 ROWS = re.findall(r"(?m)^\| `((?:torch|optax)\..+?)` +\| `(.+?)` +\| `(.+?)` +\|$", GUIDE)
 TABLE = {optimizer: (reference, arguments) for optimizer, reference, arguments in ROWS}
 

@@ -1,4 +1,4 @@
-"""Tests `run` and `reproduce`, and that the examples of their guide give equal results in both languages."""
+"""Tests `run` and `reproduce`, and that the examples of their guides give equal results in both languages."""
 
 import json
 import re
@@ -11,10 +11,19 @@ import numpy as np
 import pytest
 
 ROOT = Path(__file__).parents[2]
-GUIDE = (ROOT / "docs/how-to/compare-methods.md").read_text("utf-8")
+DATA = ROOT / "docs/data"
+GUIDE = "".join((ROOT / f"docs/how-to/{page}.md").read_text("utf-8") for page in ["compare-methods", "define-a-problem"])
 WITHOUT_THEOREM = ["plain", "batches", "graphs", "accuracy"]
-IN_ENGINE = ["synthetic", "linear", "reduced", "lasso", "federated", "rate", *WITHOUT_THEOREM]
+IN_ENGINE = ["synthetic", "linear", "reduced", "lasso", "federated", "rate", "tuned", *WITHOUT_THEOREM]
 WITH_OWN_LOSS = ["own", "mine", "swept"]
+
+# These continue the guides' program, on its last problem.
+MORE = """
+step = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr="eta")
+mine = bl.run({"Mine": sgd.with_method(step).at(eta="1/L")}, on=p, steps=50, runs=4)
+swept = bl.reproduce(sgd, on=p, sweep={"eta": [0.1, 100]}, steps=100)
+rate = bl.reproduce(heavy)
+"""
 
 
 def code(language):
@@ -25,17 +34,18 @@ def code(language):
 def python():
     scope = {}
     with pytest.MonkeyPatch.context() as patch:
-        patch.chdir(ROOT)
-        exec(code("python"), scope)
+        patch.chdir(DATA)
+        exec(code("python") + MORE, scope)
     return scope
 
 
 @pytest.fixture(scope="module")
 def typescript(python):
     data = json.dumps([python["X"].tolist(), python["y"].tolist()])
-    names = ", ".join([*IN_ENGINE, *WITH_OWN_LOSS, "tuned"])
-    program = f"const [X, y] = {data};\n{code('js')}\nconsole.log(JSON.stringify({{ {names} }}));"
-    return json.loads(subprocess.check_output(["node", "--input-type=module"], input=program.encode(), cwd=ROOT))
+    names = ", ".join([*IN_ENGINE, *WITH_OWN_LOSS])
+    translation = (ROOT / "test/python/comparisons.txt").read_text("utf-8")
+    program = f"const [X, y] = {data};\n{code('js')}\n{translation}\nconsole.log(JSON.stringify({{ {names} }}));"
+    return json.loads(subprocess.check_output(["node", "--input-type=module"], input=program.encode(), cwd=DATA))
 
 
 @pytest.mark.parametrize("name", IN_ENGINE)
@@ -52,12 +62,12 @@ def test_a_loss_in_each_language_gives_the_same_rows_up_to_rounding(python, type
 
 @pytest.mark.release
 def test_tuning_selects_the_values_that_the_guide_shows(typescript):
-    assert f"// {[curve['name'] for curve in typescript['tuned']['curves']]}" in GUIDE
+    assert f"# {[curve['name'] for curve in typescript['tuned']['curves']]}" in GUIDE
 
 
 @pytest.mark.release
 def test_the_examples_have_their_bounds(python):
-    names = set(IN_ENGINE + WITH_OWN_LOSS) - {"rate", "swept", *WITHOUT_THEOREM}
+    names = set(IN_ENGINE + WITH_OWN_LOSS) - {"rate", "swept", "tuned", *WITHOUT_THEOREM}
     assert {curve.status for name in names for curve in python[name].curves} == {"within bound"}
     assert [curve.status for curve in python["plain"].curves] == ["measured", "measured", "diverged"]
     assert python["swept"].curves[0].status == "measured"

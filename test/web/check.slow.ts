@@ -15,7 +15,7 @@ import { library } from '../support/library.ts';
 import { oneIn } from '../support/tiers.ts';
 
 const DOCUMENTED = [
-  ...new Set(PAGES.flatMap((text) => text.match(/(?<=^(\$ )?boundlab check ).* --claim .*/gm) ?? [])),
+  ...new Set(PAGES.flatMap((text) => text.match(/(?<=^(\$ )?(npx )?boundlab check ).* --claim .*/gm) ?? [])),
 ];
 /** The form takes a method, and not the id of a theorem. */
 const COMMANDS = DOCUMENTED.filter((command) => !Object.hasOwn(library.theorems, splitWords(command)[0]));

@@ -1,4 +1,4 @@
-/** The encodings of the values that JSON lacks. docs/how-to/python.md describes them. */
+/** The encodings of the values that JSON lacks. docs/reference/protocols.md describes them. */
 
 import { entriesOf } from '../../api/problems.ts';
 
