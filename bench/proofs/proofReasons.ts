@@ -19,7 +19,7 @@ for (const [id, theorem] of Object.entries(library.theorems)) {
   const reason = why ?? (claim ? 'proved' : 'it has only worst-case or asymptotic claims');
   const [formula] = /"[^"]*"/.exec(reason) ?? [];
   const kind = reason.replaceAll(/"[^"]*"/g, '"..."');
-  idsByReason.set(kind, [...(idsByReason.get(kind) ?? []), formula ? `${id}: ${formula}` : id]);
+  idsByReason.getOrInsert(kind, []).push(formula ? `${id}: ${formula}` : id);
 }
 for (const [reason, ids] of [...idsByReason].sort(([, a], [, b]) => b.length - a.length))
   console.log([`${ids.length}: ${reason}`, ...ids].join('\n    '));

@@ -113,7 +113,7 @@ const handbook = await bundle('handbook', {
   globalName: 'handbook',
   banner: { js: "'use strict';module.exports=(require)=>{" },
   footer: { js: 'return handbook.files}' },
-  target: 'es2022',
+  target: 'es2025',
   minifyWhitespace: true,
   minifySyntax: true,
   lineLimit: 120,
@@ -172,7 +172,7 @@ const program = {
   mainFields: ['module', 'main'],
   // Prefer the browser build of a package, which does not depend on Node.
   conditions: ['boundlab-source', 'import', 'browser'],
-  target: 'es2022',
+  target: 'es2025',
   minifyWhitespace: true,
   minifySyntax: true,
   // Node prints the source line of an uncaught error, which would otherwise be an entire chunk.
@@ -236,7 +236,7 @@ await bundle('worker', {
   conditions: ['boundlab-source', 'import'],
   // A classic script has no URL of its own, and loads no other files.
   define: { 'import.meta.url': '""' },
-  target: 'es2022',
+  target: 'es2025',
   legalComments: 'linked',
 });
 

@@ -42,9 +42,7 @@ function formatSection(names, text) {
 const namesByLicense = new Map();
 for (const folder of [...recordedPackages(), ...prebuiltPackages()].sort()) {
   const license = readLicense(folder);
-  const names = namesByLicense.get(license) ?? new Set();
-  names.add(`\`${readManifest(folder).name}\``);
-  namesByLicense.set(license, names);
+  namesByLicense.getOrInsertComputed(license, () => new Set()).add(`\`${readManifest(folder).name}\``);
 }
 
 const [handwritten] = read(NOTICES).split(MARKER);

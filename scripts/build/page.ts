@@ -20,7 +20,7 @@ const { metafile } = await build({
   format: 'iife',
   platform: 'browser',
   conditions: ['boundlab-source'],
-  target: 'es2022',
+  target: 'es2025',
   jsx: 'automatic',
   jsxImportSource: 'preact',
   loader: { '.woff2': 'dataurl' },

@@ -3,8 +3,7 @@
  *
  * With `--write`, it wraps each paragraph that has a longer line. Code and tables in a comment are only reported.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { globSync } from 'tinyglobby';
+import { globSync, readFileSync, writeFileSync } from 'node:fs';
 
 const WIDTH = JSON.parse(readFileSync('biome.json', 'utf8')).formatter.lineWidth;
 const FILES = '{src,theorems,scenarios,test,bench,scripts}/**/*.{ts,tsx,mjs,cjs,as}';
@@ -72,7 +71,7 @@ function expand(line) {
   return text === undefined ? line : [`${indent}/**`, `${indent} * ${text}`, `${indent} */`];
 }
 
-for (const file of globSync(FILES, { ignore: IGNORED })) {
+for (const file of globSync(FILES, { exclude: IGNORED })) {
   let lines = readFileSync(file, 'utf8').split('\n');
   if (process.argv.includes('--write') && lines.some(isLong)) {
     lines = paragraphs(lines.flatMap(expand)).flatMap(wrap);

@@ -72,8 +72,9 @@ export function bound<Id extends string>(
   const values = rowsOf(symbols).map((given) => {
     const row = bindRow(underTest, given);
     const names = Object.keys(row);
-    const evaluate = evaluators.get(names.join()) ?? boundEvaluator(underTest, claim, names, ignoreAssumptions);
-    evaluators.set(names.join(), evaluate);
+    const evaluate = evaluators.getOrInsertComputed(names.join(), () =>
+      boundEvaluator(underTest, claim, names, ignoreAssumptions),
+    );
     return evaluate(row);
   });
   return { schema: 'boundlab/bound@1', id: underTest.id, claim: claimIndex, statement: claimStatement(claim), values };

@@ -40,13 +40,3 @@ export function memoizeByText<T>(compute: (text: string) => T): (text: string) =
     return cache.get(text)!;
   };
 }
-
-/** Returns the entry of a cache, which is computed at the first call. */
-export function getOrCompute<Key, T>(map: Map<Key, T>, name: Key, make: () => T): T {
-  let value = map.get(name);
-  if (value === undefined) {
-    value = make();
-    map.set(name, value);
-  }
-  return value;
-}

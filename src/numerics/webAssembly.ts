@@ -13,7 +13,6 @@ declare const WebAssembly: {
   Module: new (bytes: Uint8Array) => object;
   Instance: new (module: object, imports: object) => { readonly exports: unknown };
 };
-declare const atob: (base64: string) => string;
 
 /** The unit of a memory, in bytes. */
 export const PAGE = 65536;
@@ -49,8 +48,7 @@ const modules = new Map<string, object>();
 
 function compile(code: Uint8Array | string): object {
   if (typeof code !== 'string') return new WebAssembly.Module(code);
-  if (!modules.has(code)) modules.set(code, compile(Uint8Array.from(atob(code), (byte) => byte.charCodeAt(0))));
-  return modules.get(code)!;
+  return modules.getOrInsertComputed(code, () => compile(Uint8Array.fromBase64(code)));
 }
 
 /**

@@ -1,6 +1,5 @@
 /** Checks that every theorem file has its fields in the same order. It reads their text, and parses no formula. */
-import { readFileSync } from 'node:fs';
-import { globSync } from 'tinyglobby';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { FIELD_ORDER } from '../../src/model/reader/fields/theoremSpec.ts';
 import { sourceStrings } from '../../src/output/format/sourceStrings.ts';

@@ -6,7 +6,7 @@ import { compress } from '../../src/cli/pages/compress.ts';
 import { reportData, searchTexts, theoremEntries } from '../../src/web/data/assemble.ts';
 import { shareParts } from '../../src/web/data/sharedParts.ts';
 import { onePage } from '../../src/web/onePage.ts';
-import { encodeBase64, THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.ts';
+import { THEOREMS_PER_BUNDLE, toColumns } from '../../src/web/packing.ts';
 import { library } from '../support/library.ts';
 import { builtParts } from './builtParts.ts';
 
@@ -17,7 +17,7 @@ const entries = theoremEntries(input);
 it('compresses the entries of all theorems to at most 1.65 MB', () => {
   let size = 0;
   for (let i = 0; i < entries.length; i += THEOREMS_PER_BUNDLE)
-    size += encodeBase64(gzipSync(toColumns(entries.slice(i, i + THEOREMS_PER_BUNDLE).map(shareParts)))).length;
+    size += gzipSync(toColumns(entries.slice(i, i + THEOREMS_PER_BUNDLE).map(shareParts))).toBase64().length;
   expect(size).toBeLessThan(1_650_000);
 });
 

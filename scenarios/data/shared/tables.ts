@@ -91,19 +91,16 @@ const designs = new Map<string, Design>();
  */
 function fullDesign(name: DatasetName, task: Task): Design {
   const key = `${name} ${task}`;
-  let found = designs.get(key);
-  if (!found) {
+  return designs.getOrInsertComputed(key, () => {
     const { table, [task]: variables } = sources[name]();
     const column = (title: string): number[] => table.rows.map((row) => row[table.columns.indexOf(title)]);
     const features = variables.features.map((title) => standardized(column(title)));
     const target = column(variables.target);
-    found = {
+    return {
       rows: interleave(table.rows.map((_, i) => [1, ...features.map((feature) => feature[i])])),
       targets: interleave(task === 'classification' ? target.map((label) => 2 * label - 1) : standardized(target)),
     };
-    designs.set(key, found);
-  }
-  return found;
+  });
 }
 
 /**

@@ -108,19 +108,16 @@ const americanSpelling = (word: string): string =>
 const stemCache = new Map<string, string>();
 
 function stemOf(word: string): string {
-  let stem = stemCache.get(word);
-  if (stem === undefined) {
-    stem = Object.hasOwn(STEM_OVERRIDES, word) ? STEM_OVERRIDES[word] : stemmer(word);
-    stemCache.set(word, stem);
-  }
-  return stem;
+  return stemCache.getOrInsertComputed(word, () =>
+    Object.hasOwn(STEM_OVERRIDES, word) ? STEM_OVERRIDES[word] : stemmer(word),
+  );
 }
 
 /** Maps each stemmed phrase to the ids of its groups in SYNONYMS. */
 const synonymGroups = new Map<string, string[]>();
 for (const [group, names] of SYNONYMS.entries())
   for (const phrase of new Set(names.map((name) => stemsOf(name).join(' '))))
-    synonymGroups.set(phrase, [...(synonymGroups.get(phrase) ?? []), `#${group}`]);
+    synonymGroups.getOrInsert(phrase, []).push(`#${group}`);
 const vocabulary = new Set([...synonymGroups.keys()].flatMap((phrase) => phrase.split(' ')));
 const MAX_PHRASE_LENGTH = maxOf([...synonymGroups.keys()].map((phrase) => phrase.split(' ').length));
 

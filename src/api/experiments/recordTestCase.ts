@@ -2,7 +2,6 @@
  * Records the runs of one test case with `recordCurve`, for the command `run` and the page. Nothing is decided here.
  */
 
-import { getOrCompute } from '../../common/lazy.ts';
 import { type Row, recordCurve } from '../../engines/reproduce/record/recordCurve.ts';
 import type { Claim } from '../../model/definitions/claim.ts';
 import { outsideTheorem } from '../../model/simulation/cases/userTestCase.ts';
@@ -59,7 +58,7 @@ export function recordTestCase(underTest: TheoremUnderTest, testCase: TestCase, 
   const record = (claim: Claim): Row[][] =>
     Array.from({ length: runs }, (_, i) => recordCurve({ ...run, claim, streams: runner.streams(testCase, i) }));
   const recorded = new Map<Claim, Row[][]>();
-  const runsOf = (claim: Claim): Row[][] => getOrCompute(recorded, claim, () => record(claim));
+  const runsOf = (claim: Claim): Row[][] => recorded.getOrInsertComputed(claim, () => record(claim));
   return {
     underTest,
     testCase,

@@ -1,6 +1,5 @@
 /** Turns the callbacks of a client of `serve` into a solver and a bound. */
 
-import { getOrCompute } from '../../common/lazy.ts';
 import { countWork, WORK_PER_SECOND } from '../../common/work.ts';
 import type { BoundFunction } from '../../engines/solvers/boundFunction.ts';
 import type { Iterates, Solver } from '../../engines/solvers/solver.ts';
@@ -38,7 +37,7 @@ export function remoteBound(
   return (all) => {
     countWork(CALLBACK_WORK);
     const k = others.length < symbols.length ? all.k : Number.NaN;
-    const byIteration = getOrCompute(known, String(others.map((name) => all[name])), () => new Map());
+    const byIteration = known.getOrInsertComputed(String(others.map((name) => all[name])), () => new Map());
     if (!byIteration.has(k)) {
       const values = Object.fromEntries(symbols.map((name) => [name, all[name]]));
       const isInTurn = k === 1 || (k > 1 && byIteration.has(k - 1));

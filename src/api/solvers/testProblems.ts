@@ -298,11 +298,9 @@ type WorstFunction = readonly [origin: string, testCase: TestCase];
 const worstFunctionCache = new WeakMap<TheoremUnderTest['theorem'], Map<string, WorstFunction[]>>();
 
 function cachedWorstFunctions(underTest: TheoremUnderTest, fixed: Values, control?: Control): WorstFunction[] {
-  const byValues = worstFunctionCache.get(underTest.theorem) ?? new Map<string, WorstFunction[]>();
-  worstFunctionCache.set(underTest.theorem, byValues);
+  const byValues = worstFunctionCache.getOrInsertComputed(underTest.theorem, () => new Map<string, WorstFunction[]>());
   const key = JSON.stringify(fixed);
-  const functions = byValues.get(key) ?? [...worstFunctions(underTest, fixed, control)];
-  byValues.set(key, functions);
+  const functions = byValues.getOrInsertComputed(key, () => [...worstFunctions(underTest, fixed, control)]);
   return structuredClone(functions);
 }
 

@@ -25,11 +25,7 @@ const hasWorstCase = (verdict: Verdict): boolean => worstCasesOf(verdict).length
 
 /** Counts for the largest families, and for all others together. */
 export function familyTable(reports: readonly Report[]): string[] {
-  const families = new Map<string, Report[]>();
-  for (const report of reports) {
-    const family = report.id.includes('/') ? report.id.split('/')[0] : 'your files';
-    families.set(family, [...(families.get(family) ?? []), report]);
-  }
+  const families = Map.groupBy(reports, ({ id }) => (id.includes('/') ? id.split('/')[0] : 'your files'));
   const groups = [...families].sort(([, a], [, b]) => b.length - a.length);
   if (groups.length > MAX_FAMILIES) {
     const rest = groups.splice(MAX_FAMILIES - 1);

@@ -1,6 +1,7 @@
 /** The places where a path becomes text, or text becomes a path, and where Windows differs. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
+import { glob } from 'node:fs/promises';
 import { isAbsolute, relative, sep } from 'node:path';
 import { isTheoremFile } from './usage.ts';
 
@@ -16,15 +17,18 @@ export function pathBelow(folder: string, file: string): string | undefined {
 }
 
 /**
- * Expands an argument such as `bounds/*.ts`, which the shells of Windows leave to the program. Only `*` and `**` are
- * special, so a folder may be called `draft (2)`. A pattern without a match is returned as it is.
+ * Expands an argument such as `bounds/*.ts`, which the shells of Windows leave to the program. Only `*`, `**` and
+ * braces after them are special, so a folder may be called `draft (2)`. A pattern without a match is returned as it is.
  */
 export async function expandFilePattern(argument: string): Promise<string[]> {
   if (!argument.includes('*') || !isTheoremFile(argument) || existsSync(argument)) return [argument];
-  const { escapePath, glob } = await import('tinyglobby');
+
   const path = withSlashes(argument);
   const folder = path.slice(0, path.lastIndexOf('/', path.indexOf('*')) + 1);
-  const pattern = path.slice(folder.length).split('*').map(escapePath).join('*');
-  const files = await glob(pattern, { cwd: folder || '.', expandDirectories: false, ignore: '**/node_modules' });
-  return files.length > 0 ? files.sort().map((file) => folder + file) : [argument];
+  const pattern = path.slice(folder.length).replace(/[?[(]/g, '[$&]');
+  const entries = await Array.fromAsync(glob(pattern, { cwd: folder || '.', exclude: ['**/node_modules'] }));
+  const files = entries
+    .map((entry) => folder + withSlashes(entry))
+    .filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
+  return files.length > 0 ? files.sort() : [argument];
 }

@@ -36,9 +36,7 @@ const inlineDefinitions = new WeakMap<InlineTheorem, Theorem>();
 
 /** @throws BoundlabError if the theorem is invalid */
 export function defineInline(inline: InlineTheorem): Theorem {
-  const theorem = inlineDefinitions.get(inline) ?? theoremFromInline(inline.json);
-  inlineDefinitions.set(inline, theorem);
-  return theorem;
+  return inlineDefinitions.getOrInsertComputed(inline, () => theoremFromInline(inline.json));
 }
 
 /** The library of the handbook, extended by the definitions in the user's files. */

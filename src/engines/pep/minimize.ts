@@ -61,8 +61,9 @@ export function minimize(
   const cost = (value: number): number => {
     const set = { ...question.symbols, [parameter]: value };
     try {
-      const worst = found.get(value) ?? worstCase(underTest, { ...question, claim, symbols: set }, { watch });
-      found.set(value, worst);
+      const worst = found.getOrInsertComputed(value, () =>
+        worstCase(underTest, { ...question, claim, symbols: set }, { watch }),
+      );
       return Number.isNaN(worst.value) ? Number.POSITIVE_INFINITY : sign * worst.value;
     } catch (error) {
       // This value violates a hypothesis of the theorem.

@@ -102,8 +102,7 @@ function sharedValue<Value>(seed: number, run: number, name: string, compute: (r
   if (latest?.seed !== seed) latest = { seed, values: new Map() };
   const { values } = latest;
   const key = `${run} ${name}`;
-  if (!values.has(key)) values.set(key, compute(seededStreams(seed, 'shared', run).of(name)));
-  return values.get(key) as Value;
+  return values.getOrInsertComputed(key, () => compute(seededStreams(seed, 'shared', run).of(name))) as Value;
 }
 
 /** Returns the names of the curves other than the bound, with the method first and the ablation second. */

@@ -234,8 +234,7 @@ function groupByRun(records: readonly ComparisonRecord[]): ComparisonRecord[][] 
   const runsByEntry = new Map<LabeledTestCase, ComparisonRecord[][]>();
   for (const record of records) {
     const { entry, run } = record;
-    const runs = runsByEntry.get(entry) ?? [];
-    runsByEntry.set(entry, runs);
+    const runs = runsByEntry.getOrInsert(entry, []);
     if (!runs[run]) {
       runs[run] = [];
       groups.push(runs[run]);

@@ -77,7 +77,7 @@ export class Definitions {
         if (byName.has(`${entry.name}(`)) fail(entry.span, `the function ${entry.name} is defined twice`);
         byName.set(`${entry.name}(`, []);
         scope.declareFunction(entry.name, this.template(entry));
-      } else byName.set(entry.name, [...(byName.get(entry.name) ?? []), entry]);
+      } else byName.getOrInsert(entry.name, []).push(entry);
     }
     for (const [name, entries] of byName) {
       if (entries.length === 0) continue;

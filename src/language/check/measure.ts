@@ -46,8 +46,7 @@ export function checkMeasure(
 ): { expr: Expr; iterate: Variable } {
   const parameters = new Map<string, Variable>();
   const implicitValue = (name: string): Binding => {
-    if (!parameters.has(name)) parameters.set(name, variable(name, 'parameter'));
-    return { variables: [parameters.get(name)!] };
+    return { variables: [parameters.getOrInsertComputed(name, () => variable(name, 'parameter'))] };
   };
   const time = { counter: 'k', first: 0, now: NOW };
   const scope = problemScope(DEFAULT_NOTATION, {

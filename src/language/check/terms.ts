@@ -209,16 +209,15 @@ export class Terms {
 
   /** A sum needs its first term, and any other computed index may be that of the previous term. */
   usesOf({ statement }: Line): Use[] {
-    if (!this.usesOfLines.has(statement)) {
+    return this.usesOfLines.getOrInsertComputed(statement, () => {
       const firstTerms = this.firstTermsOfSums(operandNodes(statement));
       const uses = this.usesIn(operandNodes(statement)).map((use): Use => {
         if (use.symbol === undefined || use.symbol === this.counter) return use;
         const first = firstTerms.find(({ node }) => node === use.node);
         return first ? { ...first, symbol: undefined } : { ...use, index: use.sequence.offset - 1, symbol: '' };
       });
-      this.usesOfLines.set(statement, uses);
-    }
-    return this.usesOfLines.get(statement)!;
+      return uses;
+    });
   }
 
   /** Tests whether a term outlasts the iteration that computes it. */

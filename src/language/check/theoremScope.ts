@@ -79,8 +79,7 @@ export function dataScope(declarations: readonly DataDeclaration[]): Scope {
 export function computationScope(): Scope {
   const outputs = new Map<string, Variable>();
   const implicitValue = (name: string): Binding => {
-    if (!outputs.has(name)) outputs.set(name, variable(name, 'parameter'));
-    return { variables: [outputs.get(name)!] };
+    return { variables: [outputs.getOrInsertComputed(name, () => variable(name, 'parameter'))] };
   };
   const scope = rootScope({ implicitValue });
   scope.hide('I');

@@ -377,7 +377,7 @@ class RuleChecker {
     for (const statement of this.all)
       for (const target of targetNodes(statement).map((node) => this.counting.targets.get(node)!)) {
         const key = `${target.name}${target.index ? '_i' : ''}`;
-        groups.set(key, [...(groups.get(key) ?? []), { target, statement }]);
+        groups.getOrInsert(key, []).push({ target, statement });
       }
     for (const group of groups.values()) {
       const { name, index, node } = group[0].target;
@@ -517,9 +517,9 @@ class RuleChecker {
 
   private parameter(name: string): Variable {
     const isHorizon = name === (this.setting.notation?.horizon ?? 'T');
-    const found =
-      this.created.get(name) ?? variable(name, 'schedule', { axes: [TIME], symbol: isHorizon ? 'T' : name });
-    this.created.set(name, found);
+    const found = this.created.getOrInsertComputed(name, () =>
+      variable(name, 'schedule', { axes: [TIME], symbol: isHorizon ? 'T' : name }),
+    );
     this.parameters.set(name, found);
     return found;
   }

@@ -19,8 +19,7 @@ export class GenericValues {
     const operation = expr.op === 'apply' ? ARITHMETIC[expr.primitive] : undefined;
     if (operation) return operation(this.of(expr.args[0]), expr.args[1] ? this.of(expr.args[1]) : 0);
     const key = keyOf(expr);
-    if (!this.others.has(key)) this.others.set(key, 0.1 + 0.8 * Math.abs(Math.sin(1 + this.others.size ** 2)));
-    return this.others.get(key)!;
+    return this.others.getOrInsertComputed(key, () => 0.1 + 0.8 * Math.abs(Math.sin(1 + this.others.size ** 2)));
   }
 }
 

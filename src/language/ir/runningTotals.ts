@@ -29,9 +29,9 @@ export function withRunningTotals(original: readonly Statement[]): { statements:
     const count = part.op === 'reduce' ? initialTermCount(part) : undefined;
     if (part.op !== 'reduce' || count === undefined) return undefined;
     const isNew = !totals.has(keyOf(part));
-    const total =
-      totals.get(keyOf(part)) ?? variable(`total${totals.size || ''}`, 'state', { axes: [TIME], type: part.type });
-    totals.set(keyOf(part), total);
+    const total = totals.getOrInsertComputed(keyOf(part), () =>
+      variable(`total${totals.size || ''}`, 'state', { axes: [TIME], type: part.type }),
+    );
     const old = reference(total, [plus(NOW, 0)], part.span);
     const updated = reference(total, [plus(NOW, 1)], part.span);
     // A sum that is empty in the first iteration gets its next term after all other lines.

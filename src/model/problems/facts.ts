@@ -62,18 +62,14 @@ const ruleCache = new WeakMap<readonly Rule[], Map<string, readonly Rule[]>>();
 
 /** Returns the rules that can add a fact to the given properties. They are cached, since every instance needs them. */
 function usefulFor(declared: readonly string[], rules: readonly Rule[]): readonly Rule[] {
-  const cache = ruleCache.get(rules) ?? new Map<string, readonly Rule[]>();
-  ruleCache.set(rules, cache);
+  const cache = ruleCache.getOrInsertComputed(rules, () => new Map<string, readonly Rule[]>());
   const name = declared.join();
-  let useful = cache.get(name);
-  if (!useful) {
+  return cache.getOrInsertComputed(name, () => {
     const all = closureOfNames(declared, rules);
-    useful = rules.filter(
+    return rules.filter(
       ({ premises, conclusion }) => !declared.includes(conclusion) && premises.every((premise) => all.has(premise)),
     );
-    cache.set(name, useful);
-  }
-  return useful;
+  });
 }
 
 /** Returns the names of all properties that follow. This matches scenarios to theorems before any instance is built. */

@@ -29,7 +29,7 @@ export function eliminateScalars(
   const uses = new Map<number, Set<ConstraintRow>>();
   const solvable = all.some(({ equality, free }) => equality && free.size > 0) ? all : [];
   for (const row of solvable)
-    for (const index of row.free.keys()) uses.set(index, (uses.get(index) ?? new Set()).add(row));
+    for (const index of row.free.keys()) uses.getOrInsertComputed(index, () => new Set()).add(row);
   const solved = new Set<ConstraintRow>();
   for (const row of solvable) {
     if (!row.equality || row.free.size === 0) continue;

@@ -1,5 +1,6 @@
 /** Formats text for a terminal: aligned columns, colors, wrapped lines and short numbers. */
 
+import { nodeModule } from '../../api/node/modules.ts';
 import { maxOf } from '../../common/arrays.ts';
 import { fillLines } from '../../common/layout.ts';
 
@@ -36,17 +37,20 @@ export function columns(
   return all.map(line).join('\n');
 }
 
-/** Colors are used only on a terminal, and only if NO_COLOR is not set. */
+/**
+ * Colors are used only on a terminal, and only if NO_COLOR is not set. `styleText` alone would obey the FORCE_COLOR of
+ * Jupyter, and color the reports that Python returns.
+ */
 const styled = process.stdout.isTTY && !process.env.NO_COLOR;
 const style =
-  (code: number): Paint =>
+  (format: string): Paint =>
   (text) =>
-    styled ? `\u001b[${code}m${text}\u001b[0m` : text;
-export const bold = style(1);
-export const dim = style(2);
-export const red = style(31);
-export const green = style(32);
-export const yellow = style(33);
+    styled ? nodeModule('util').styleText(format, text) : text;
+export const bold = style('bold');
+export const dim = style('dim');
+export const red = style('red');
+export const green = style('green');
+export const yellow = style('yellow');
 
 /** Wraps text at spaces, and indents each line. */
 export function wrapped(text: string, width: number, indent: string): string {

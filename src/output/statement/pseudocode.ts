@@ -21,7 +21,7 @@ export const assignedLetters = (latex: string): string[] =>
 
 /** Matches a parameter with or without its iteration. Words in `\text` come first, so that they are skipped. */
 export function parameterPattern(written: readonly string[]): RegExp {
-  const names = written.toSorted((a, b) => b.length - a.length).map((latex) => latex.replace(/[\\{}^]/g, '\\$&'));
+  const names = written.toSorted((a, b) => b.length - a.length).map(RegExp.escape);
   return new RegExp(String.raw`\\text\{[^{}]*\}|(?<![\\a-zA-Z])(${names.join('|')})(?![a-zA-Z])(?:_k)?`, 'g');
 }
 

@@ -136,12 +136,10 @@ export class TestCaseChoices {
       const description = `without ${example.drops}`;
       const opened = new Map<number, OpenedTestCase>();
       const open = (_: number, claim: number): OpenedTestCase => {
-        const cached = opened.get(claim) ?? {
+        return opened.getOrInsertComputed(claim, () => ({
           ...whereItFails(underTest, example, testCases, claim),
           drops: example.drops,
-        };
-        opened.set(claim, cached);
-        return cached;
+        }));
       };
       return [{ key: `drops ${index}`, description, open }];
     });

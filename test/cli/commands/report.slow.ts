@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { decodeBase64 } from '../../../src/web/packing.ts';
 import { boundlab, emptyFolder, ONE_ERROR } from '../boundlab.ts';
 
 describe('boundlab report', () => {
@@ -25,7 +24,7 @@ describe('boundlab report', () => {
     const html = readFileSync(join(folder, 'handbook.html'), 'utf8');
     expect(html).not.toMatch(/\b(?:src|href)\s*=\s*["'](?:https?:)?\/\//i);
     expect(html.length).toBeLessThan(5e6);
-    const summaries = gunzipSync(decodeBase64(/id="summaries">([^<]*)</.exec(html)![1])).toString();
+    const summaries = gunzipSync(Uint8Array.fromBase64(/id="summaries">([^<]*)</.exec(html)![1])).toString();
     for (const id of few) expect(summaries).toContain(id);
   });
 

@@ -160,9 +160,9 @@ function proved(
     if (!from) continue;
     const blends = new Map<number, readonly Rational[] | undefined>();
     const at = (part: number): readonly Rational[] | undefined => {
-      if (!blends.has(part))
-        blends.set(part, multipliersAt(from.map((value, k) => (1 - part) * value + part * deep[k])));
-      return blends.get(part);
+      return blends.getOrInsertComputed(part, () =>
+        multipliersAt(from.map((value, k) => (1 - part) * value + part * deep[k])),
+      );
     };
     for (const tolerance of tolerances)
       for (const part of BLENDS) {

@@ -30,7 +30,7 @@ export function toSdpa({ order, free, objective, constraints }: Sdp, title = '')
     ...left.flatMap((m) => [[m, 1] as const, [m, -1] as const]),
   ];
   const positions = new Map<number, [place: number, sign: number][]>();
-  signed.forEach(([scalar, sign], i) => positions.set(scalar, [...(positions.get(scalar) ?? []), [i + 1, sign]]));
+  signed.forEach(([scalar, sign], i) => positions.getOrInsert(scalar, []).push([i + 1, sign]));
   if (goal.constant !== 0) {
     positions.set(scalars + free, [[signed.length + 1, 1]]);
     rows.push({ gram: new Map(), scalars: new Map([[scalars + free, 1]]), constant: -1 });

@@ -63,11 +63,8 @@ export interface ReadClaim extends Pick<Theorem, 'method' | 'methodArguments' | 
 const cache = new WeakMap<TheoremUnderTest, WeakMap<Claim, ReadClaim>>();
 
 export function readClaim(underTest: TheoremUnderTest, claim: Claim): ReadClaim {
-  let claims = cache.get(underTest);
-  if (!claims) cache.set(underTest, (claims = new WeakMap()));
-  let parsed = claims.get(claim);
-  if (!parsed) claims.set(claim, (parsed = parseClaim(underTest, claim)));
-  return parsed;
+  const claims = cache.getOrInsertComputed(underTest, () => new WeakMap());
+  return claims.getOrInsertComputed(claim, () => parseClaim(underTest, claim));
 }
 
 function parseClaim(underTest: TheoremUnderTest, claim: Claim): ReadClaim {

@@ -136,8 +136,7 @@ export class Space {
 
   /** Returns the random draw with a given name. Different draws are independent. */
   draw(name: string, count = ONE): Required<Index> {
-    if (!this.draws.has(name)) this.draws.set(name, { count, level: this.draws.size + 1 });
-    return this.draws.get(name) as Required<Index>;
+    return this.draws.getOrInsertComputed(name, () => ({ count, level: this.draws.size + 1 })) as Required<Index>;
   }
 
   /** Renames an index. Without a new index, takes the mean over the old one. */
@@ -191,8 +190,8 @@ export class Space {
     if (u === v && u.square) return u.square;
     if (!this.products.get(u)?.has(v)) {
       const atom: Atom = { name: 'product', operands: [single(u), single(v)], pair: [u, v] };
-      this.products.set(u, (this.products.get(u) ?? new Map()).set(v, atom));
-      this.products.set(v, (this.products.get(v) ?? new Map()).set(u, atom));
+      this.products.getOrInsertComputed(u, () => new Map()).set(v, atom);
+      this.products.getOrInsertComputed(v, () => new Map()).set(u, atom);
     }
     return single(this.products.get(u)!.get(v)!);
   }

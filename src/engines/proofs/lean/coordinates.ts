@@ -116,8 +116,7 @@ export class Coordinates {
   }
 
   private coordinate(index: number): Coordinate {
-    if (!this.named.has(index)) this.named.set(index, this.introduce(index));
-    return this.named.get(index)!;
+    return this.named.getOrInsertComputed(index, () => this.introduce(index));
   }
 
   /** Returns the equation that defines a power, a maximum or a minimum. */

@@ -106,8 +106,7 @@ export class Terms {
   }
 
   basis(text: string): Basis {
-    if (!this.bases.has(text)) this.bases.set(text, { text, id: this.bases.size });
-    return this.bases.get(text)!;
+    return this.bases.getOrInsertComputed(text, () => ({ text, id: this.bases.size }));
   }
 
   vector(text: string, details: Partial<Basis> = {}): LeanVector {
@@ -115,8 +114,7 @@ export class Terms {
   }
 
   atom(text: string, pair?: readonly [Basis, Basis]): Atom {
-    if (!this.atoms.has(text)) this.atoms.set(text, { text, pair });
-    return this.atoms.get(text)!;
+    return this.atoms.getOrInsertComputed(text, () => ({ text, pair }));
   }
 
   number(text: string): Form {
@@ -129,8 +127,7 @@ export class Terms {
 
   /** Returns the deviation of a table from its mean, at the index {@link HOLE}. */
   deviation(table: Table): LeanVector {
-    if (!this.tables.has(table.entry)) this.tables.set(table.entry, table);
-    return single(this.entry(this.tables.get(table.entry)!, HOLE));
+    return single(this.entry(this.tables.getOrInsert(table.entry, table), HOLE));
   }
 
   /** Returns a term as a vector, or as the mean of a table plus its deviation if it has a {@link HOLE}. */

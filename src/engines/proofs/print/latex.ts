@@ -187,8 +187,7 @@ function vectorNamer(statement: ProofStatement): VectorNamer {
   const names = new Map<string, Expr>();
   return (key, isTable) => {
     const symbol = variable(`${letter}${names.size + 1}`, 'argument', { type: POINT, axes: isTable ? [{}] : [] });
-    if (!names.has(key)) names.set(key, reference(symbol, isTable ? [reference(COMPONENT)] : []));
-    return names.get(key)!;
+    return names.getOrInsertComputed(key, () => reference(symbol, isTable ? [reference(COMPONENT)] : []));
   };
 }
 

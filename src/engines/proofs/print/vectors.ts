@@ -283,8 +283,7 @@ export class VectorPrinter {
   }
 
   basis(basis: Basis): Expr {
-    if (!this.names.has(basis)) this.names.set(basis, this.nameOf(basis));
-    return this.names.get(basis)!.symbol;
+    return this.names.getOrInsertComputed(basis, () => this.nameOf(basis)).symbol;
   }
 
   private nameOf(basis: Basis): VectorName {

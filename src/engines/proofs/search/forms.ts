@@ -193,7 +193,7 @@ export class Part {
         for (const [powers, coefficient] of extended(value, integer, factors)) {
           const monomial = this.linear.reduce((sum, i) => sum + P.monomial(i, P.exponentOf(powers, i)), 0n);
           const key = this.keyOf(atom, monomial);
-          result.set(key, (result.get(key) ?? new Map()).set(powers - monomial, coefficient));
+          result.getOrInsertComputed(key, () => new Map()).set(powers - monomial, coefficient);
         }
       return result;
     });

@@ -35,7 +35,7 @@ function expand(layout: Layout, coefficients: readonly Coefficient[], { number }
       .reduce((product, [p, exponent]) => P.multiply(product, P.power(p, exponent)), hypothesis ?? P.constant(1n));
     for (const [monomial, integer] of basis) {
       const value = Q.times(Q.times(weight, front), Q.ratio(integer, 1n));
-      monomials.set(monomial, (monomials.get(monomial) ?? new Map()).set(unknown, value));
+      monomials.getOrInsertComputed(monomial, () => new Map()).set(unknown, value);
     }
   }
   return monomials;

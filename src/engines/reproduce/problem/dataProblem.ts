@@ -50,8 +50,7 @@ function buildClassifier(data: LabeledData, model: ModelName): { title: string; 
  * so that it is trained with the same parameters, and the caller must not compare it with a bound.
  */
 export function population(data: LabeledData, model: ModelName): ScenarioInstance {
-  const byModel = populations.get(data) ?? {};
-  populations.set(data, byModel);
+  const byModel = populations.getOrInsertComputed(data, () => ({}));
   byModel[model] ??= buildPopulation(data, model);
   return byModel[model];
 }

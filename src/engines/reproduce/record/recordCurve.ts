@@ -135,11 +135,7 @@ export function worstRow(rows: readonly Row[]): Row {
 }
 
 /** Groups the rows of a run by their iterations. */
-export function byIteration(rows: readonly Row[]): Map<number, Row[]> {
-  const groups = new Map<number, Row[]>();
-  for (const row of rows) groups.set(row.x, [...(groups.get(row.x) ?? []), row]);
-  return groups;
-}
+export const byIteration = (rows: readonly Row[]): Map<number, Row[]> => Map.groupBy(rows, ({ x }) => x);
 
 /**
  * Repeats a recording with independent random numbers. A method that draws none runs once.

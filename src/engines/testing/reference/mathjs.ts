@@ -21,14 +21,10 @@ const instances = new Map<number, MathJsInstance>();
  * @throws {@link UnsupportedError} where files cannot be loaded, as in a browser.
  */
 export function loadMathjs(digits: number): MathJsInstance {
-  if (!instances.has(digits)) {
+  return instances.getOrInsertComputed(digits, () => {
     const relTol = pow(10, GUARD_DIGITS - digits);
-    instances.set(
-      digits,
-      bundle().create({ number: 'BigNumber', precision: digits, relTol, absTol: 0, predictable: true }),
-    );
-  }
-  return instances.get(digits)!;
+    return bundle().create({ number: 'BigNumber', precision: digits, relTol, absTol: 0, predictable: true });
+  });
 }
 
 interface Bundle {

@@ -81,9 +81,7 @@ export function referenceSides(
   const arrays = new Map<unknown, Value>();
   const convert = (value: unknown): Value => {
     if (!Array.isArray(value)) return math.bignumber(String(A.of(value as number)));
-    const array = arrays.get(value) ?? value.map(convert);
-    arrays.set(value, array);
-    return array;
+    return arrays.getOrInsertComputed(value, () => value.map(convert));
   };
   const variable = ({ variable: { name } }: Reference, indices: readonly number[]): Value =>
     name in data

@@ -168,8 +168,7 @@ export class ReferenceRun implements Environment {
 
   private history({ id }: Variable, indices: readonly number[]): Value[] {
     const key = `${id} ${indices.slice(0, -1)}`;
-    if (!this.values.has(key)) this.values.set(key, []);
-    return this.values.get(key)!;
+    return this.values.getOrInsert(key, []);
   }
 
   private execute(statements: readonly Statement[], k: number): void {

@@ -457,11 +457,10 @@ class Search {
    * noisy and noise-free runs are not comparable.
    */
   private bestClimbers(count: number): Climber[] {
-    const groups = new Map<string, Climber[]>();
-    for (const climber of this.climbers.toSorted((a, b) => b.ratio - a.ratio)) {
-      const group = [climber.claim, climber.late, hasTrivialComponent(this.runner, climber.testCase)].join();
-      groups.set(group, [...(groups.get(group) ?? []), climber]);
-    }
+    const groups = Map.groupBy(
+      this.climbers.toSorted((a, b) => b.ratio - a.ratio),
+      ({ claim, late, testCase }) => [claim, late, hasTrivialComponent(this.runner, testCase)].join(),
+    );
     const all = [...groups.values()];
     const longest = Math.max(0, maxOf(all.map(({ length }) => length)));
     return Array.from({ length: longest }, (_, i) => all.flatMap((group) => group[i] ?? []))

@@ -97,12 +97,7 @@ export const INAPPLICABLE = {
 } as const;
 
 export function tallyFor(tallies: Map<string, ScenarioTally>, { scenario: name }: LabeledTestCase): ScenarioTally {
-  let found = tallies.get(name);
-  if (!found) {
-    found = { instances: 0, runs: 0, comparisons: 0, maxRatio: 0 };
-    tallies.set(name, found);
-  }
-  return found;
+  return tallies.getOrInsertComputed(name, () => ({ instances: 0, runs: 0, comparisons: 0, maxRatio: 0 }));
 }
 
 /** A ratio that is visibly above 1. */

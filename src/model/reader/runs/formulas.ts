@@ -189,11 +189,10 @@ function builtIn(run: Run, symbol: string): Variable | undefined {
 /** Returns D or Delta for a theorem that gives the name another meaning. It is printed as its formula. */
 function shadowedConstant(run: Run, symbol: 'D' | 'Delta'): Variable | undefined {
   if (symbol === 'Delta' && run.spec.isComposite) return undefined;
-  if (!run.measures.variables.has(symbol)) {
+  return run.measures.variables.getOrInsertComputed(symbol, () => {
     const expression = checkScalar(run, { text: startConstantText(symbol, run.notation), where: run.spec.at('claim') });
-    run.measures.variables.set(symbol, variable(symbol, 'parameter', { expression }));
-  }
-  return run.measures.variables.get(symbol);
+    return variable(symbol, 'parameter', { expression });
+  });
 }
 
 function measureOf(run: Run, quantities: RunQuantities, of: Variable): Measure | undefined {

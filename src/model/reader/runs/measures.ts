@@ -59,8 +59,7 @@ export class MeasureTable {
 
   /** Returns the definition of a measure in terms of k, unless code computes it. */
   meaningOf(measure: Variable): Expr | undefined {
-    if (!this.meanings.has(measure)) this.meanings.set(measure, this.checkMeaning(measure));
-    return this.meanings.get(measure);
+    return this.meanings.getOrInsertComputed(measure, () => this.checkMeaning(measure));
   }
 
   /** Tests whether a measure reads a variable of the method whose initial value is random. */

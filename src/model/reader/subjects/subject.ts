@@ -147,11 +147,10 @@ export class Quantities {
   /** @param isOfRun - Whether the quantity is measured after every iteration. */
   variableFor(expression: Expr, notation: Notation | undefined, isOfRun = false): Variable {
     const key = keyOf(expression);
-    if (!this.byKey.has(key)) {
+    return this.byKey.getOrInsertComputed(key, () => {
       const details = { symbol: `${this.prefix}${this.byKey.size + 1}`, expression, axes: isOfRun ? [TIME] : [] };
-      this.byKey.set(key, variable(formulaText(expression, notation), isOfRun ? 'measure' : 'parameter', details));
-    }
-    return this.byKey.get(key)!;
+      return variable(formulaText(expression, notation), isOfRun ? 'measure' : 'parameter', details);
+    });
   }
 }
 

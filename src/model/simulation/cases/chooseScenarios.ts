@@ -51,7 +51,7 @@ export function chooseCombinations(
 function mostGeneralScenarios({ library }: TheoremUnderTest, settings: readonly ScenarioCombination[]): Set<Scenario> {
   const axes = new Map<string, Set<Scenario>>();
   for (const [axis, , scenario] of settings.flatMap(({ parts }) => parts))
-    axes.set(axis, (axes.get(axis) ?? new Set()).add(scenario));
+    axes.getOrInsertComputed(axis, () => new Set()).add(scenario);
   const fewer = (a: Scenario, b: Scenario): boolean => {
     const few = factNames(library, a);
     const many = factNames(library, b);

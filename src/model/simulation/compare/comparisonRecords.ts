@@ -189,7 +189,7 @@ function compareHistories(
     for (const { probability, observed, histories } of paths) {
       const row = { ...observed, rows: [observed.rows[index]], roundingErrors: [observed.roundingErrors[index]] };
       const history = histories![at.k - 1];
-      groups.set(history, [...(groups.get(history) ?? []), { probability, observed: row }]);
+      groups.getOrInsert(history, []).push({ probability, observed: row });
     }
     let worst: Comparison | undefined;
     const keepWorst = (comparison: Comparison): void => {

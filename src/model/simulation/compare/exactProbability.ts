@@ -85,8 +85,7 @@ export function failureEvents(
       const floor = test.sumOfErrors(observed.roundingErrors[row] ?? {});
       const comparison = test.compare(test.left(values), test.right(values), values, floor);
       const index = simultaneous ? 0 : row;
-      const tally = tallies.get(index) ?? { failures: new Map(), hasNaN: false };
-      tallies.set(index, tally);
+      const tally = tallies.getOrInsertComputed(index, () => ({ failures: new Map(), hasNaN: false }));
       tally.hasNaN ||= comparison.outcome === 'undefined';
       if (comparison.outcome === 'violated' && comparison.ratio > (tally.failures.get(path)?.ratio ?? 0))
         tally.failures.set(path, comparison);

@@ -20,7 +20,7 @@ const cache = new WeakMap<UpdateRule, readonly Expr[]>();
 /** Returns the scalar formula `L` for `x+ = x - ∇f(x)/L`. */
 export function constantDivisors(rule: UpdateRule | undefined): readonly Expr[] {
   if (!rule) return [];
-  if (!cache.has(rule)) {
+  return cache.getOrInsertComputed(rule, () => {
     const quotients = allStatements(rule.statements)
       .flatMap(expressionsOf)
       .flatMap((expr) => subexpressions(expr))
@@ -28,9 +28,8 @@ export function constantDivisors(rule: UpdateRule | undefined): readonly Expr[] 
     const divisors = quotients
       .map(({ args }) => args[1])
       .filter((divisor) => isParametric(divisor) && !usesOtherIteration(divisor));
-    cache.set(rule, [...new Map(divisors.map((divisor) => [keyOf(divisor), asFormula(divisor)])).values()]);
-  }
-  return cache.get(rule)!;
+    return [...new Map(divisors.map((divisor) => [keyOf(divisor), asFormula(divisor)])).values()];
+  });
 }
 
 const usesOtherIteration = (expr: Expr): boolean =>

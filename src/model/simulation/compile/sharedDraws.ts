@@ -128,15 +128,13 @@ class Draws {
 /** Returns the random calls of the block that is being compiled. */
 export function drawsOf(c: Compiler): Draws {
   const block = c.builder.samplingScope;
-  if (!drawsByBlock.has(block)) drawsByBlock.set(block, new Draws(c));
-  return drawsByBlock.get(block)!;
+  return drawsByBlock.getOrInsertComputed(block, () => new Draws(c));
 }
 
 const drawsByBlock = new WeakMap<Block, Draws>();
 
 function storedAt<K, T>(all: Map<K, StoredDraw<T>>, key: K, create: () => T): StoredDraw<T> {
-  if (!all.has(key)) all.set(key, { value: create(), pass: 0 });
-  return all.get(key)!;
+  return all.getOrInsertComputed(key, () => ({ value: create(), pass: 0 }));
 }
 
 /** Tests whether two calls of one oracle can both be made with equal subscripts. */

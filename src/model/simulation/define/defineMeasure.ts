@@ -109,11 +109,10 @@ function compileForViews(source: Source, rounding?: (expr: Expr, iterate: Variab
         kinds[view] = name.endsWith('_i') ? 'family' : typeof run.views[view] === 'function' ? 'scalar' : 'vector';
     }
     const key = JSON.stringify(kinds);
-    if (!compiled.has(key)) {
+    return compiled.getOrInsertComputed(key, () => {
       const { expr, iterate } = checkMeasure(node, kinds);
-      compiled.set(key, compileQuantity(expr, rounding?.(expr, iterate)));
-    }
-    return compiled.get(key)!(run);
+      return compileQuantity(expr, rounding?.(expr, iterate));
+    })(run);
   };
 }
 

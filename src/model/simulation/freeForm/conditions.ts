@@ -14,8 +14,10 @@ const compiled = new WeakMap<Assumption, Map<string, readonly LineCondition[] | 
 
 /** Returns the inequalities of an assumption, or undefined if they do not define it on a problem of one variable. */
 export function conditionsOnLine({ requirement: { target }, assumption }: Need): readonly LineCondition[] | undefined {
-  const byTarget = compiled.get(assumption) ?? new Map<string, readonly LineCondition[] | undefined>();
-  compiled.set(assumption, byTarget);
+  const byTarget = compiled.getOrInsertComputed(
+    assumption,
+    () => new Map<string, readonly LineCondition[] | undefined>(),
+  );
   if (byTarget.has(target)) return byTarget.get(target);
   const names = (assumption.constants ?? []).map(({ symbol }) => symbol);
   try {

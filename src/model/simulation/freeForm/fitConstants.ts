@@ -126,8 +126,7 @@ class Fitter {
   }
 
   private gridFor(onSet: boolean): Grid {
-    if (!this.grids.has(onSet)) this.grids.set(onSet, gridOf(this.landmarks, this.options.isFine, onSet));
-    return this.grids.get(onSet)!;
+    return this.grids.getOrInsertComputed(onSet, () => gridOf(this.landmarks, this.options.isFine, onSet));
   }
 }
 

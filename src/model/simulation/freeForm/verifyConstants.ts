@@ -30,8 +30,7 @@ const results = new WeakMap<object, Doubt | undefined>();
 
 /** Returns undefined if all fitted facts are proved. Those that a scenario declares hold by its construction. */
 export function verifyConstants(underTest: TheoremUnderTest, setup: ProblemSetup): Doubt | undefined {
-  if (!results.has(setup)) results.set(setup, firstDoubt(underTest, setup));
-  return results.get(setup);
+  return results.getOrInsertComputed(setup, () => firstDoubt(underTest, setup));
 }
 
 function firstDoubt({ library, theorem, id }: TheoremUnderTest, setup: ProblemSetup): Doubt | undefined {

@@ -6,7 +6,6 @@
  */
 
 import { UnsupportedError } from '../../../common/errors.ts';
-import { getOrCompute } from '../../../common/lazy.ts';
 import { workDone } from '../../../common/work.ts';
 import { isAffine, previousKey } from '../../../language/ir/formula.ts';
 import type { Expr } from '../../../language/ir/nodes.ts';
@@ -102,7 +101,7 @@ export class TestRunner {
 
   /** Returns one run in the given precision. `at` selects the iterations, by default all. */
   direct(testCase: TestCase, run: number, precision: Precision = 'float64', at?: readonly number[]): Observed {
-    return getOrCompute(this.runs, this.cacheKey(testCase, run, precision, at), () =>
+    return this.runs.getOrInsertComputed(this.cacheKey(testCase, run, precision, at), () =>
       this.prepare(testCase, precision).run(this.streams(testCase, run), at),
     );
   }
@@ -112,7 +111,7 @@ export class TestRunner {
    * verdict.
    */
   rough(testCase: TestCase, at?: readonly number[]): Observed {
-    return getOrCompute(this.runs, this.cacheKey(testCase, 'rough', at), () =>
+    return this.runs.getOrInsertComputed(this.cacheKey(testCase, 'rough', at), () =>
       this.prepare(testCase, 'float64').run(this.streams(testCase, 0), at, true),
     );
   }
@@ -132,7 +131,7 @@ export class TestRunner {
 
   /** Tests whether a run of the test case uses random numbers. */
   isRandom(testCase: TestCase): boolean {
-    return getOrCompute(this.randomness, this.cacheKey(testCase), () => {
+    return this.randomness.getOrInsertComputed(this.cacheKey(testCase), () => {
       let usesRandomness = false;
       const watched = watchedStreams(this.streams(testCase, 0), () => (usesRandomness = true));
       const observed = this.prepare(testCase, 'float64').run(watched);
@@ -153,7 +152,7 @@ export class TestRunner {
     at?: readonly number[],
   ): ExactExpectation | UnsupportedError {
     const affine = lefts.every((left) => isAffine(left, this.measured()));
-    return getOrCompute(this.expectations, this.cacheKey(testCase, precision, affine, at), () => {
+    return this.expectations.getOrInsertComputed(this.cacheKey(testCase, precision, affine, at), () => {
       // Moments give only the mean of a conditional claim over all histories.
       const byHistory = this.hasConditionalClaim ? this.byEnumeration(testCase, precision, at) : undefined;
       if (byHistory && (!(byHistory instanceof UnsupportedError) || this.underTest.theorem.claims.every(isConditional)))
@@ -175,8 +174,7 @@ export class TestRunner {
   }
 
   ensemble(testCase: TestCase): Ensemble {
-    return getOrCompute(
-      this.ensembles,
+    return this.ensembles.getOrInsertComputed(
       this.cacheKey(testCase),
       () => new Ensemble(this.prepare(testCase, 'float64'), testCase, this.identify(testCase).streams),
     );
@@ -196,16 +194,13 @@ export class TestRunner {
   }
 
   private identify(testCase: TestCase): Identity {
-    let identity = this.identityByObject.get(testCase);
-    if (!identity) {
+    return this.identityByObject.getOrInsertComputed(testCase, () => {
       const text = JSON.stringify(testCase);
-      identity = getOrCompute(this.identities, text, () => ({
+      return this.identities.getOrInsertComputed(text, () => ({
         number: this.identities.size,
         streams: streamsByRun(this.seed, this.underTest.seedName, text),
       }));
-      this.identityByObject.set(testCase, identity);
-    }
-    return identity;
+    });
   }
 
   private get hasConditionalClaim(): boolean {
@@ -238,7 +233,7 @@ export class TestRunner {
     precision: Precision,
     at?: readonly number[],
   ): ExactExpectation | UnsupportedError {
-    return getOrCompute(this.enumerated, this.cacheKey(testCase, precision, at), () =>
+    return this.enumerated.getOrInsertComputed(this.cacheKey(testCase, precision, at), () =>
       catchUnsupported((): ExactExpectation => {
         const prepared = this.prepare(testCase, precision);
         const paths: RunPath[] = [];
@@ -260,7 +255,7 @@ export class TestRunner {
 
   /** Builds a test case for one arithmetic, once. */
   prepare(testCase: TestCase, mode: Parameters<typeof prepare>[2]): Prepared {
-    return getOrCompute(this.prepared, this.cacheKey(testCase, mode), (): Prepared => {
+    return this.prepared.getOrInsertComputed(this.cacheKey(testCase, mode), (): Prepared => {
       const { underTest } = this;
       const prepared = prepare(underTest, testCase, mode, this.transform);
       if (!underTest.theorem.training || !buildSetup(underTest, testCase.instance).problem?.dataSet) return prepared;

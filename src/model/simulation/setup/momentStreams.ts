@@ -31,8 +31,7 @@ export function momentStreams(moments: Moments, A: Field, method: Method): Strea
   const streams: Streams = {
     of(name, index = 0) {
       const key = `${name}#${index}`;
-      const draws = drawsByStream.get(key) ?? [];
-      drawsByStream.set(key, draws);
+      const draws = drawsByStream.getOrInsert(key, []);
       let position = 0;
       /** A stream that is opened again repeats its numbers, which only a symbol can do. */
       const takeOnce = (): void => {

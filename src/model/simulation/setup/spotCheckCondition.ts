@@ -58,14 +58,8 @@ export function findViolation(
 const compiled = new WeakMap<AssumedCondition, Map<string, CompiledCondition>>();
 
 function codeOf(condition: AssumedCondition, target: string): CompiledCondition {
-  const byTarget = compiled.get(condition) ?? new Map<string, CompiledCondition>();
-  compiled.set(condition, byTarget);
-  let code = byTarget.get(target);
-  if (!code) {
-    code = new CompiledCondition(withTarget(condition, target), true);
-    byTarget.set(target, code);
-  }
-  return code;
+  const byTarget = compiled.getOrInsertComputed(condition, () => new Map<string, CompiledCondition>());
+  return byTarget.getOrInsertComputed(target, () => new CompiledCondition(withTarget(condition, target), true));
 }
 
 /** Enumerates values for each quantified variable in nested loops. */

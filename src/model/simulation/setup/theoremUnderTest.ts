@@ -42,9 +42,10 @@ export function theoremUnderTest(id: string, theorem: Theorem, library: Library)
 
 /** The symbols whose values come from a run: the measures at this iteration, at the previous one and at the start. */
 export function measuredSymbols({ theorem: { measures } }: TheoremUnderTest): ReadonlySet<string> {
-  if (!symbolsByMeasures.has(measures))
-    symbolsByMeasures.set(measures, new Set(measures.flatMap(({ symbol }) => keysOfMeasure(symbol))));
-  return symbolsByMeasures.get(measures)!;
+  return symbolsByMeasures.getOrInsertComputed(
+    measures,
+    () => new Set(measures.flatMap(({ symbol }) => keysOfMeasure(symbol))),
+  );
 }
 
 const symbolsByMeasures = new WeakMap<Theorem['measures'], ReadonlySet<string>>();

@@ -22,7 +22,7 @@ export function triangularize(
   tick = () => {},
 ): Pivot[] {
   const users = new Map<number, Set<ExactRow>>();
-  for (const row of rows) for (const column of row.keys()) users.set(column, (users.get(column) ?? new Set()).add(row));
+  for (const row of rows) for (const column of row.keys()) users.getOrInsertComputed(column, () => new Set()).add(row);
   const uses = (column: number): number => users.get(column)!.size;
   const fill = (row: ExactRow): number => (minOf([...row.keys()].map(uses)) - 1) * row.size;
   const eliminate = (other: ExactRow, row: ExactRow, pivot: number): void => {

@@ -139,11 +139,10 @@ export class ConeProblem {
   }
 
   private float = (column: Column): SparseColumn => {
-    if (!this.floats.has(column)) {
+    return this.floats.getOrInsertComputed(column, () => {
       const entries = [...column].map(([row, value]) => [row, toFloat(value) * this.rowScales[row]] as const);
-      this.floats.set(column, new Map(entries));
-    }
-    return this.floats.get(column)!;
+      return new Map(entries);
+    });
   };
 
   /**
