@@ -1,14 +1,16 @@
 /**
  * `boundlab/functions`: what the author of a scenario needs.
  *
- * - Generate an instance: `real`, `positive`, `integer`, `choice`, `list`, `table`, `record`, `filter`, `generatedAs`.
+ * - Generate an instance: `real`, `positive`, `proportion`, `integer`, `count`, `choice`, `list`, `table`, `record`,
+ *   `filter`, `generatedAs`.
  * - Build an objective: `diagonalQuadratic`, `quadraticForm`, `linear`, `maxOfAffineObjective`, `logSumExpObjective`,
  *   or `generic` for your own code.
  * - Build one from a link function: `ridges` and `separable`, with `square`, `absolute`, `huberLink`, `logistic`,
  *   `cosine` or `piecewiseQuadratic`.
  * - Combine objectives: `sumObjective`, `meanObjective`, `shifted`, `rotated`.
  * - Add a term h, or a network: `l1Norm`, `boxSet`, `simplexSet`, `mixingMatrix`.
- * - Certify a constant: `largestCurvature`, `smallestCurvature`, `safelyAbove`, `safelyBelow`.
+ * - Certify a constant: `largestCurvature`, `smallestCurvature`, `lengthOf`, `safelyAbove`, `safelyBelow`, `roundedUp`,
+ *   `roundedDown`.
  *
  * A link function is a function of one variable with its derivative. The dimension is d, and a matrix is a list of its
  * rows. Units are in terms of F (function value) and X (distance). An argument `A` is the arithmetic (a {@link Field}),
@@ -26,6 +28,7 @@ export { absolute, cosine, huberLink, type Link, logistic, square } from './mode
 export { logSumExpObjective } from './model/problems/functions/logSumExp.ts';
 export { maxOfAffineObjective } from './model/problems/functions/maxOfAffine.ts';
 export { mixingMatrix } from './model/problems/functions/mixingMatrix.ts';
+export { roundedDown, roundedUp } from './model/problems/functions/noiseFacts.ts';
 export { type HalfLine, piecewiseQuadratic } from './model/problems/functions/piecewiseQuadratic.ts';
 export { quadraticForm } from './model/problems/functions/quadraticForm.ts';
 export { ridges, separable } from './model/problems/functions/ridges.ts';
@@ -35,6 +38,7 @@ export { shifted } from './model/problems/functions/shifted.ts';
 export { meanObjective, sumObjective } from './model/problems/functions/sum.ts';
 export {
   choice,
+  count,
   type Data,
   filter,
   generatedAs,
@@ -42,12 +46,13 @@ export {
   integer,
   list,
   positive,
+  proportion,
   real,
   record,
   table,
 } from './model/problems/generators.ts';
 export type { Losses, Objective, Operator, Proximal } from './model/problems/problem.ts';
 export type { Family, Scale } from './model/problems/scenario.ts';
-export { largestCurvature, safelyAbove, safelyBelow, smallestCurvature } from './numerics/gram.ts';
+export { largestCurvature, lengthOf, safelyAbove, safelyBelow, smallestCurvature } from './numerics/gram.ts';
 export type { Stream } from './numerics/random.ts';
 export type { Field, Scalar, Vector } from './numerics/spaces/space.ts';

@@ -1,8 +1,7 @@
 /** QSGD, the unbiased stochastic quantizer of Alistarh et al. (2017). */
 
 import { compressor } from 'boundlab/define';
-import { record } from 'boundlab/functions';
-import { count } from 'boundlab/internal';
+import { count, record } from 'boundlab/functions';
 import { dimensionOf } from './shared/dimension-of.ts';
 import { qsgdOutcomes } from './shared/qsgdOutcomes.ts';
 

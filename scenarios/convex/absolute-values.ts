@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
-import { absolute, list, positive, real, record, separable, shifted } from 'boundlab/functions';
-import { lengthOf, separableFlow, slide } from 'boundlab/internal';
+import { absolute, lengthOf, list, positive, real, record, separable, shifted } from 'boundlab/functions';
+import { separableFlow, slide } from '../shared/functions/flows.ts';
 
 /**
  * `f(x) = sum_i weights_i*|x_i - center_i|`, with the minimum 0, the Lipschitz constant `|weights|`, and the

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { generatedAs, list, positive, record } from 'boundlab/functions';
-import { resistingSlopes } from 'boundlab/internal';
+import { resistingSlopes } from '../shared/functions/resistingSlopes.ts';
 
 /**
  * The worst convex 1-Lipschitz function for the subgradient method with the step sizes `steps`, in units of D/G. It has

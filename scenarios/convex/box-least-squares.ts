@@ -14,7 +14,8 @@ import {
   sumObjective,
   table,
 } from 'boundlab/functions';
-import { boxCorner, sumOfSquares } from 'boundlab/internal';
+import { boxCorner } from 'boundlab/internal';
+import { sumOfSquares } from '../shared/functions/sumOfSquares.ts';
 import { hasNonzeroRow } from './shared/rows.ts';
 
 /**

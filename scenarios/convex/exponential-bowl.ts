@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { positive, real, record, ridges } from 'boundlab/functions';
-import { exponentialGrowth } from 'boundlab/internal';
+import { exponentialGrowth } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = exp(steepness*|x|) - 1 - steepness*|x|`, whose curvature is `L0 + L1*|f'(x)|` at every point, with

@@ -1,6 +1,5 @@
 import { scenario } from 'boundlab/define';
-import { huberLink, positive, record, safelyAbove, separable } from 'boundlab/functions';
-import { count } from 'boundlab/internal';
+import { count, huberLink, positive, record, safelyAbove, separable } from 'boundlab/functions';
 import { HUBER } from '../shared/formulas.ts';
 
 /**

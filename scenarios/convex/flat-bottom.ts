@@ -11,8 +11,9 @@ import {
   safelyBelow,
   separable,
 } from 'boundlab/functions';
-import { absolutePower, powerFlow, separableFlow } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
+import { powerFlow, separableFlow } from '../shared/functions/flows.ts';
+import { absolutePower } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = weight*sum_i |x_i|^power` for power > 2, with the minimum 0 at 0. In d dimensions, the gradient norm is at

@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { huberLink, positive, real, record, safelyBelow, separable } from 'boundlab/functions';
-import { huberFlow, separableFlow } from 'boundlab/internal';
 import { HUBER } from '../shared/formulas.ts';
+import { huberFlow, separableFlow } from '../shared/functions/flows.ts';
 
 /**
  * The Huber function of one variable: `L/2*x^2` for `|x| <= kink`, and `L*kink*|x| - L/2*kink^2` otherwise. It attains

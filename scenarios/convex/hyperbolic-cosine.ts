@@ -1,6 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { list, positive, real, record, ridges } from 'boundlab/functions';
-import { hyperbolicCosine, planted } from 'boundlab/internal';
+import { planted } from '../shared/functions/finiteSum.ts';
+import { hyperbolicCosine } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = cosh(steepness*x) - 1`, which is (L0, L1)-smooth with `L0 = steepness^2` and `L1 = steepness`. @experimental

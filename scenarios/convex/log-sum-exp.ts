@@ -2,6 +2,7 @@ import { scenario } from 'boundlab/define';
 import {
   filter,
   integer,
+  lengthOf,
   list,
   logSumExpObjective as piece,
   positive,
@@ -11,7 +12,6 @@ import {
   shifted,
   table,
 } from 'boundlab/functions';
-import { lengthOf } from 'boundlab/internal';
 import { BALANCED_ROWS } from '../shared/formulas.ts';
 import { hasNonzeroRow, withBalancingRow } from './shared/rows.ts';
 

@@ -2,6 +2,7 @@ import { scenario } from 'boundlab/define';
 import {
   filter,
   integer,
+  lengthOf,
   list,
   maxOfAffineObjective as piece,
   positive,
@@ -10,7 +11,6 @@ import {
   shifted,
   table,
 } from 'boundlab/functions';
-import { lengthOf } from 'boundlab/internal';
 import { BALANCED_ROWS } from '../shared/formulas.ts';
 import { hasNonzeroRow, withBalancingRow } from './shared/rows.ts';
 

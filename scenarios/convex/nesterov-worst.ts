@@ -1,6 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { positive, record, shifted } from 'boundlab/functions';
-import { matrixOrder, sumOfSquares, sumOfSquaresHessian } from 'boundlab/internal';
+import { sumOfSquares, sumOfSquaresHessian } from '../shared/functions/sumOfSquares.ts';
+import { matrixOrder } from '../shared/matrixOrder.ts';
 
 /**
  * Nesterov's worst smooth convex function: `f(x) = L/8*(y_1^2 + sum_i (y_i - y_{i+1})^2 + y_d^2)`, where `y = x - c`

@@ -1,7 +1,17 @@
 import { scenario } from 'boundlab/define';
-import { filter, largestCurvature, list, real, record, safelyAbove, shifted, table } from 'boundlab/functions';
-import { lengthOf, logisticDivergence } from 'boundlab/internal';
+import {
+  filter,
+  largestCurvature,
+  lengthOf,
+  list,
+  real,
+  record,
+  safelyAbove,
+  shifted,
+  table,
+} from 'boundlab/functions';
 import { LOGISTIC_DIVERGENCE } from '../shared/formulas.ts';
+import { logisticDivergence } from '../shared/functions/logisticDivergence.ts';
 import { hasNonzeroRow } from './shared/rows.ts';
 
 /**

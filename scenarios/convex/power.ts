@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { positive, real, record, separable } from 'boundlab/functions';
-import { absolutePower } from 'boundlab/internal';
+import { absolutePower } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = |x|^power` for 1 < power < 2. It is convex and differentiable, but not smooth at its minimizer 0.

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { positive, real, record, safelyAbove, separable } from 'boundlab/functions';
-import { quartic as link } from 'boundlab/internal';
+import { quartic as link } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = weight*x^4/4`. It is convex, too flat at its minimizer 0 for a linear rate, and smooth only on sublevel sets.

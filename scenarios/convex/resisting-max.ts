@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
-import { boxSet, positive, record, safelyAbove } from 'boundlab/functions';
-import { count, resistingMax as piece } from 'boundlab/internal';
+import { boxSet, count, positive, record, safelyAbove } from 'boundlab/functions';
+import { resistingMax as piece } from '../shared/functions/resistingMax.ts';
 
 /**
  * The worst Lipschitz convex function for n subgradients: `f(x) = G*max(max_i x_i, |x - x0| - s*sqrt(n))`, where all

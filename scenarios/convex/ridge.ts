@@ -1,6 +1,5 @@
 import { scenario } from 'boundlab/define';
-import { maxOfAffineObjective, positive, real, record } from 'boundlab/functions';
-import { lengthOf } from 'boundlab/internal';
+import { lengthOf, maxOfAffineObjective, positive, real, record } from 'boundlab/functions';
 
 /**
  * `f(x) = weight*max(0, a*x_1 + b*|x_2|)` with a = `cosine` and `a^2 + b^2 = 1`. It starts on the kink `x_2 = 0`, where

@@ -1,6 +1,5 @@
 import { scenario } from 'boundlab/define';
-import { linear, list, positive, real, record } from 'boundlab/functions';
-import { lengthOf } from 'boundlab/internal';
+import { lengthOf, linear, list, positive, real, record } from 'boundlab/functions';
 
 /** `f(x) = <slope, x>`. It is convex and smooth with any declared L, and has no minimum. @experimental */
 export const slope = scenario({

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
-import { diagonalQuadratic, positive, record, simplexSet } from 'boundlab/functions';
-import { count, simplexCorner } from 'boundlab/internal';
+import { count, diagonalQuadratic, positive, record, simplexSet } from 'boundlab/functions';
+import { simplexCorner } from 'boundlab/internal';
 
 /**
  * `f(x) = L/2*|x|^2` on the simplex in R^n, started at the first vertex. The minimum is `L/(2*n)`, and the diameter is

@@ -1,8 +1,9 @@
 import { scenario } from 'boundlab/define';
 import { integer, list, meanObjective, quadraticForm, real, record } from 'boundlab/functions';
-import { balanced, proxOfForms } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 import { BALANCED_TILTS } from '../shared/formulas.ts';
+import { proxOfForms } from '../shared/functions/proxOfForms.ts';
+import { balanced } from '../shared/functions/workerMatrices.ts';
 
 /**
  * Worker m has `f_m(x) = h_m/2*|x - b_m|^2 - h_m/2*|b_m|^2`. The curvatures are powers of two, some of them tiny, and

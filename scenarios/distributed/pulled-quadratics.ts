@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { list, meanObjective, positive, quadraticForm, real, record } from 'boundlab/functions';
-import { balanced, convexity, similarity, smoothness, tiltedMatrix } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../shared/formulas.ts';
+import { balanced, convexity, similarity, smoothness, tiltedMatrix } from '../shared/functions/workerMatrices.ts';
 
 /**
  * Worker m has `f_m(x) = <x, A_m*x>/2 + <linearTerm_m, x>` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The last

@@ -1,6 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { list, meanObjective, positive, quadraticForm, real, record } from 'boundlab/functions';
-import { proxOfForms, smoothness, tiltedMatrix } from 'boundlab/internal';
+import { proxOfForms } from '../shared/functions/proxOfForms.ts';
+import { smoothness, tiltedMatrix } from '../shared/functions/workerMatrices.ts';
 
 /**
  * Worker m has `f_m(x) = <x - center_m, A_m*(x - center_m)>/2` with `A_m = diag(spectrum) + rankOne*rankOne^T`. The

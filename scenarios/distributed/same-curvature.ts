@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { diagonalQuadratic, list, meanObjective, positive, real, record } from 'boundlab/functions';
-import { proxOfForms } from 'boundlab/internal';
+import { proxOfForms } from '../shared/functions/proxOfForms.ts';
 
 /** Worker m has `f_m(x) = curvature/2*|x - centers_m|^2`. The mean of the centers minimizes f. @experimental */
 export const sameCurvature = scenario({

@@ -13,8 +13,8 @@ import {
   square,
   sumObjective,
 } from 'boundlab/functions';
-import { balanced } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../shared/formulas.ts';
+import { balanced } from '../shared/functions/workerMatrices.ts';
 
 /**
  * All workers have the same quadratic or wavy function, each plus a linear term from `linearTerms`. The linear terms

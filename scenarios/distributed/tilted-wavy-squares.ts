@@ -12,8 +12,9 @@ import {
   separable,
   sumObjective,
 } from 'boundlab/functions';
-import { balanced, WAVY_MU, wavySquare } from 'boundlab/internal';
 import { BALANCED_TILTS } from '../shared/formulas.ts';
+import { WAVY_MU, wavySquare } from '../shared/functions/links.ts';
+import { balanced } from '../shared/functions/workerMatrices.ts';
 
 /**
  * Each worker has the PL function `weight*(x^2 + 3*sin(x)^2)` plus a linear term. The linear terms sum to exactly 0.

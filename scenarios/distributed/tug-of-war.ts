@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { absolute, list, meanObjective, real, record, separable, shifted, sumObjective } from 'boundlab/functions';
-import { constant } from 'boundlab/internal';
+import { constant } from '../shared/functions/constant.ts';
 
 /**
  * The first of n workers has `n*|x|`, and each other one has `|x - b_i| - |b_i|` for one of the `points`. The first

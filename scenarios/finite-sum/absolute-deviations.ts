@@ -1,8 +1,8 @@
 /** Least absolute deviations: a nonsmooth convex finite sum. */
 
 import { scenario } from 'boundlab/define';
-import { absolute, boxSet, filter, list, positive, real, record, ridges, table } from 'boundlab/functions';
-import { planted, roundedUp } from 'boundlab/internal';
+import { absolute, boxSet, filter, list, positive, real, record, ridges, roundedUp, table } from 'boundlab/functions';
+import { planted } from '../shared/functions/finiteSum.ts';
 
 const ROWS = table('n', 'd', real(-2, 2));
 const SIZES = { n: [1, 4], d: [1, 3] } as const;

@@ -12,11 +12,13 @@ import {
   real,
   record,
   ridges,
+  roundedUp,
   sumObjective,
   table,
 } from 'boundlab/functions';
-import { logCosh, meanSquare, planted, roundedUp } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
+import { meanSquare, planted } from '../shared/functions/finiteSum.ts';
+import { logCosh } from '../shared/functions/logCosh.ts';
 
 const withNegatives = (rows: readonly (readonly number[])[]): number[][] =>
   rows.flatMap((row) => [[...row], row.map((entry) => -entry)]);

@@ -1,6 +1,7 @@
 import { scenario } from 'boundlab/define';
-import { filter, list, real, record, ridges, table } from 'boundlab/functions';
-import { logCosh, meanSquare, planted, roundedUp } from 'boundlab/internal';
+import { filter, list, real, record, ridges, roundedUp, table } from 'boundlab/functions';
+import { meanSquare, planted } from '../shared/functions/finiteSum.ts';
+import { logCosh } from '../shared/functions/logCosh.ts';
 
 /**
  * Logistic regression in which each of the `rows` occurs with both labels. With `u = x - minimizer`, the two losses

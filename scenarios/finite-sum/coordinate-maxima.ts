@@ -1,8 +1,7 @@
 /** Nonsmooth losses on which one replaced example sends a run along other coordinates. */
 
 import { scenario } from 'boundlab/define';
-import { integer, linear, maxOfAffineObjective, meanObjective, positive, record } from 'boundlab/functions';
-import { roundedUp } from 'boundlab/internal';
+import { integer, linear, maxOfAffineObjective, meanObjective, positive, record, roundedUp } from 'boundlab/functions';
 
 /**
  * A run on the first loss stays at 0. One step on the second raises all coordinates above the margin, and each later

@@ -1,8 +1,18 @@
 /** Sums of diagonal quadratics that have a common minimizer. */
 
 import { scenario } from 'boundlab/define';
-import { diagonalQuadratic, filter, list, real, record, type ScenarioProblem, table } from 'boundlab/functions';
-import { planted, roundedDown, roundedUp } from 'boundlab/internal';
+import {
+  diagonalQuadratic,
+  filter,
+  list,
+  real,
+  record,
+  roundedDown,
+  roundedUp,
+  type ScenarioProblem,
+  table,
+} from 'boundlab/functions';
+import { planted } from '../shared/functions/finiteSum.ts';
 
 interface Shared {
   curvatures: number[][];

@@ -1,8 +1,9 @@
 /** A finite sum with a layer-wise norm, on which layer-wise methods are tested with mini-batch noise. */
 
 import { scenario } from 'boundlab/define';
-import { diagonalQuadratic, integer, list, positive, real, record } from 'boundlab/functions';
-import { meanSquare, planted, roundedUp, steepestIn } from 'boundlab/internal';
+import { diagonalQuadratic, integer, list, positive, real, record, roundedUp } from 'boundlab/functions';
+import { meanSquare, planted } from '../shared/functions/finiteSum.ts';
+import { steepestIn } from '../shared/functions/unitBalls.ts';
 
 /**
  * f_±(x) = 1/2 sum_j spectrum_j x_j^2 ± <shift, x>, where each coordinate is a layer. The norm of a step is its largest

@@ -9,11 +9,12 @@ import {
   real,
   record,
   ridges,
+  roundedUp,
   square,
   sumObjective,
   table,
 } from 'boundlab/functions';
-import { meanSquare, planted, roundedUp } from 'boundlab/internal';
+import { meanSquare, planted } from '../shared/functions/finiteSum.ts';
 
 const DATA = { rows: table('m', 'd', real(-2, 2)), minimizer: list('d', real(-2, 2)), start: list('d', real(-4, 4)) };
 

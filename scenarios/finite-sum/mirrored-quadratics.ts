@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
-import { diagonalQuadratic, list, positive, real, record, rotated } from 'boundlab/functions';
-import { planted, roundedUp } from 'boundlab/internal';
+import { diagonalQuadratic, list, positive, real, record, rotated, roundedUp } from 'boundlab/functions';
 import { REFLECTION } from '../shared/formulas.ts';
+import { planted } from '../shared/functions/finiteSum.ts';
 
 /**
  * Two quadratics in the plane with the eigenvalues mu and L, and the gradients `±linearTerm` along the second axis at

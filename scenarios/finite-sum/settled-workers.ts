@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { positive, real, record } from 'boundlab/functions';
-import { tiltedSum } from 'boundlab/internal';
+import { tiltedSum } from '../shared/functions/tiltedSum.ts';
 
 /**
  * Two quadratics of one variable with the curvatures `steep` and `flat` and opposite linear terms. It starts near the

@@ -2,8 +2,8 @@
 
 import { scenario } from 'boundlab/define';
 import { integer, list, positive, real, record, table } from 'boundlab/functions';
-import { tiltedSum } from 'boundlab/internal';
 import { CYCLIC_TILTS } from '../shared/formulas.ts';
+import { tiltedSum } from '../shared/functions/tiltedSum.ts';
 
 const SHARED = [
   'finite-sum(n)',

@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
-import { generatedAs, integer, list, positive, real, record, table } from 'boundlab/functions';
-import { roundedUp, tiltedSum } from 'boundlab/internal';
+import { generatedAs, integer, list, positive, real, record, roundedUp, table } from 'boundlab/functions';
 import { CYCLIC_TILTS } from '../shared/formulas.ts';
+import { tiltedSum } from '../shared/functions/tiltedSum.ts';
 
 /**
  * A finite sum of tilted diagonal quadratics whose smoothness constants are known integer multiples of h, for

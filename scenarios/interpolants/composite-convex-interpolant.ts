@@ -8,8 +8,8 @@
 
 import { scenario } from 'boundlab/define';
 import { record } from 'boundlab/functions';
-import { parabolicHull } from 'boundlab/internal';
 import { envelope, KINK_TERM } from '../shared/formulas.ts';
+import { parabolicHull } from '../shared/functions/parabolicHull.ts';
 import { withKink } from './shared/composite.ts';
 import { type Fields, type Lengths, wide } from './shared/wide.ts';
 

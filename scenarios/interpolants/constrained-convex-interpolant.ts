@@ -7,8 +7,7 @@
  */
 
 import { scenario } from 'boundlab/define';
-import { generatedAs, list, maxOfAffineObjective, real, record, table } from 'boundlab/functions';
-import { lengthOf } from 'boundlab/internal';
+import { generatedAs, lengthOf, list, maxOfAffineObjective, real, record, table } from 'boundlab/functions';
 import { POLYTOPE } from '../shared/formulas.ts';
 import { onPolytope, polytopeConstants } from './shared/composite.ts';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './shared/wide.ts';

@@ -8,8 +8,8 @@
 
 import { scenario } from 'boundlab/define';
 import { generatedAs, list, real, record, table } from 'boundlab/functions';
-import { parabolicHull } from 'boundlab/internal';
 import { envelope, POLYTOPE } from '../shared/formulas.ts';
+import { parabolicHull } from '../shared/functions/parabolicHull.ts';
 import { onPolytope, polytopeConstants } from './shared/composite.ts';
 import { accepted, FEW, type Fields, generated, type Lengths, MANY } from './shared/wide.ts';
 

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
-import { maxOfAffineObjective, record } from 'boundlab/functions';
-import { lengthOf, maxOfAffineProximal } from 'boundlab/internal';
+import { lengthOf, maxOfAffineObjective, record } from 'boundlab/functions';
+import { maxOfAffineProximal } from '../shared/functions/polyhedra.ts';
 import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const shape = ({ slopes, offsets, vector }: Fields, sizes: Lengths) =>

@@ -8,8 +8,8 @@
 
 import { scenario } from 'boundlab/define';
 import { record } from 'boundlab/functions';
-import { planted } from 'boundlab/internal';
 import { envelope } from '../shared/formulas.ts';
+import { planted } from '../shared/functions/finiteSum.ts';
 import { hulls, parts } from './shared/sums.ts';
 import { type Fields, type Lengths, wide } from './shared/wide.ts';
 

@@ -12,7 +12,7 @@ import {
   type Scalar,
   type ScenarioProblem,
 } from 'boundlab/functions';
-import { nonexpansiveInterpolant } from 'boundlab/internal';
+import { nonexpansiveInterpolant } from '../shared/functions/nonexpansiveInterpolant.ts';
 import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const INTERPOLANT =

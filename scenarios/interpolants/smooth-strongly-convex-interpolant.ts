@@ -8,7 +8,7 @@
 
 import { scenario } from 'boundlab/define';
 import { filter, record } from 'boundlab/functions';
-import { parabolicHull } from 'boundlab/internal';
+import { parabolicHull } from '../shared/functions/parabolicHull.ts';
 import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>

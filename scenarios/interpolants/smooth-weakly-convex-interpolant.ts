@@ -8,8 +8,8 @@
 
 import { scenario } from 'boundlab/define';
 import { filter, record, safelyAbove } from 'boundlab/functions';
-import { parabolicHull } from 'boundlab/internal';
 import { envelope } from '../shared/formulas.ts';
+import { parabolicHull } from '../shared/functions/parabolicHull.ts';
 import { type Fields, type Lengths, wide } from './shared/wide.ts';
 
 const shape = ({ constant, points, heights, vector }: Fields, sizes: Lengths) =>

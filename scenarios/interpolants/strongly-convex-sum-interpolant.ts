@@ -8,8 +8,8 @@
 
 import { scenario } from 'boundlab/define';
 import { filter, list, record, safelyAbove } from 'boundlab/functions';
-import { meanSquare, planted } from 'boundlab/internal';
 import { BALANCED_TILTS, envelope } from '../shared/formulas.ts';
+import { meanSquare, planted } from '../shared/functions/finiteSum.ts';
 import { balanced, hulls, inFloats, parts } from './shared/sums.ts';
 import { type Fields, type Lengths, wide } from './shared/wide.ts';
 

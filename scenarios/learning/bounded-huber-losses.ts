@@ -9,11 +9,11 @@ import {
   positive,
   real,
   record,
+  roundedUp,
   safelyAbove,
   separable,
   shifted,
 } from 'boundlab/functions';
-import { roundedUp } from 'boundlab/internal';
 import { HUBER } from '../shared/formulas.ts';
 
 const huber = (t: number, kink: number): number => (t <= kink ? (t * t) / 2 : kink * (t - kink / 2));

@@ -11,7 +11,8 @@ import {
   smallestCurvature,
   table,
 } from 'boundlab/functions';
-import { sumOfSquares, sumOfSquaresHessian, transposed } from 'boundlab/internal';
+import { transposed } from 'boundlab/internal';
+import { sumOfSquares, sumOfSquaresHessian } from '../shared/functions/sumOfSquares.ts';
 
 /** The data are multiples of 1/4, so that the initial point minus the minimizer lies exactly in the row space. */
 const quarters = (values: readonly number[]): number[] => values.map((value) => value / 4);

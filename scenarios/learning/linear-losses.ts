@@ -3,6 +3,7 @@ import {
   filter,
   generatedAs,
   integer,
+  lengthOf,
   linear,
   list,
   meanObjective,
@@ -11,7 +12,6 @@ import {
   record,
   table,
 } from 'boundlab/functions';
-import { lengthOf } from 'boundlab/internal';
 
 /**
  * The linear losses `f_i(w) = <z_i, w>`, on which the runs of SGD on two samples separate as fast as convexity allows.

@@ -1,6 +1,5 @@
 import { scenario } from 'boundlab/define';
-import { absolute, filter, list, real, record, ridges, table } from 'boundlab/functions';
-import { roundedUp } from 'boundlab/internal';
+import { absolute, filter, list, real, record, ridges, roundedUp, table } from 'boundlab/functions';
 import { pow } from 'boundlab/math';
 
 /**

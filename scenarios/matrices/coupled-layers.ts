@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { list, positive, quadraticForm, real, record, safelyAbove, table } from 'boundlab/functions';
-import { steepestIn } from 'boundlab/internal';
+import { steepestIn } from '../shared/functions/unitBalls.ts';
 
 /**
  * `f(x) = sum_i h_i/2*|x_i|^2 + (sum_i <t_i, x_i>)^2/2` for layers x_i, with h = `curvatures` and t = `coupling`. The

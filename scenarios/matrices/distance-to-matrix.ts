@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { choice, diagonalQuadratic, real, record, safelyAbove, table } from 'boundlab/functions';
-import { largestDual, largestSquare, NORMS, steepestIn } from 'boundlab/internal';
+import { largestDual, largestSquare, NORMS, steepestIn } from '../shared/functions/unitBalls.ts';
 
 /**
  * `f(X) = |X - target|_F^2/2` on m by n matrices, started at 0. Its smoothness constant in the chosen `norm` is

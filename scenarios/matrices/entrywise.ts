@@ -14,8 +14,9 @@ import {
   shifted,
   table,
 } from 'boundlab/functions';
-import { largestDual, largestSquare, NORMS, type Norm, steepestIn, WAVY_MU, wavySquare } from 'boundlab/internal';
 import { HUBER } from '../shared/formulas.ts';
+import { WAVY_MU, wavySquare } from '../shared/functions/links.ts';
+import { largestDual, largestSquare, NORMS, type Norm, steepestIn } from '../shared/functions/unitBalls.ts';
 
 /**
  * f(X) = sum_ij phi(X_ij - A_ij) on m x n matrices in row-major order, from X = 0, with |phi''| <= L. Its smoothness

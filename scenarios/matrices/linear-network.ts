@@ -1,6 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { largestCurvature, positive, real, record, table } from 'boundlab/functions';
-import { linearNetwork as piece, plainKernels } from 'boundlab/internal';
+import { plainKernels } from 'boundlab/internal';
+import { linearNetwork as piece } from '../shared/functions/linearNetwork.ts';
 
 /**
  * The nonconvex loss `f(V, W) = mean_i |W*V*x_i - y_i|^2/2 + ridge/2*(|V|^2 +

@@ -1,6 +1,6 @@
 import { network } from 'boundlab/define';
-import { mixingMatrix, record } from 'boundlab/functions';
-import { matrixOrder, proportion } from 'boundlab/internal';
+import { mixingMatrix, proportion, record } from 'boundlab/functions';
+import { matrixOrder } from '../shared/matrixOrder.ts';
 
 /**
  * The complete graph on n `nodes`. Each keeps the weight `self`, and divides the rest equally. The only other

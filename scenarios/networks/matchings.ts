@@ -1,6 +1,7 @@
 import { network } from 'boundlab/define';
-import { choice, integer, mixingMatrix, record } from 'boundlab/functions';
-import { matrixOrder, proportion, withRandomMatchings } from 'boundlab/internal';
+import { choice, integer, mixingMatrix, proportion, record } from 'boundlab/functions';
+import { matrixOrder } from '../shared/matrixOrder.ts';
+import { withRandomMatchings } from './shared/randomMatchings.ts';
 
 /**
  * The network of MATCHA on a ring or a complete `graph` of n `nodes`, each of which keeps the weight `self`. In each

@@ -1,6 +1,5 @@
 import { network } from 'boundlab/define';
-import { mixingMatrix, record } from 'boundlab/functions';
-import { proportion } from 'boundlab/internal';
+import { mixingMatrix, proportion, record } from 'boundlab/functions';
 
 /** Two nodes with the given `weight` between them. The second eigenvalue is `1 - 2*weight`. @experimental */
 export const pair = network({

@@ -1,6 +1,7 @@
 import { network } from 'boundlab/define';
-import { record } from 'boundlab/functions';
-import { matrixOrder, metropolis, proportion } from 'boundlab/internal';
+import { proportion, record } from 'boundlab/functions';
+import { metropolis } from 'boundlab/internal';
+import { matrixOrder } from '../shared/matrixOrder.ts';
 
 /**
  * A path of n `nodes` with the Metropolis weight 1/3 on each edge. Without `laziness`, the mixing rate (the second

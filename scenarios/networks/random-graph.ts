@@ -1,6 +1,6 @@
 import { network } from 'boundlab/define';
-import { list, real, record } from 'boundlab/functions';
-import { metropolis, proportion } from 'boundlab/internal';
+import { list, proportion, real, record } from 'boundlab/functions';
+import { metropolis } from 'boundlab/internal';
 
 /**
  * A connected graph with Metropolis weights. Node i + 1 is joined to the node at the fraction `parents[i]` of the range

@@ -1,6 +1,6 @@
 import { network } from 'boundlab/define';
-import { mixingMatrix, record } from 'boundlab/functions';
-import { matrixOrder, proportion } from 'boundlab/internal';
+import { mixingMatrix, proportion, record } from 'boundlab/functions';
+import { matrixOrder } from '../shared/matrixOrder.ts';
 
 /**
  * A cycle of n `nodes`. Each keeps the weight `self`, and gives half of the rest to each neighbor. The eigenvalues are

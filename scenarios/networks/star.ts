@@ -1,6 +1,7 @@
 import { network } from 'boundlab/define';
-import { record } from 'boundlab/functions';
-import { matrixOrder, metropolis, proportion } from 'boundlab/internal';
+import { proportion, record } from 'boundlab/functions';
+import { metropolis } from 'boundlab/internal';
+import { matrixOrder } from '../shared/matrixOrder.ts';
 
 /**
  * A star of n `nodes` with the Metropolis weights 1/n. Without `laziness`, the mixing rate (the second largest

@@ -1,6 +1,6 @@
 import { network } from 'boundlab/define';
-import { record } from 'boundlab/functions';
-import { count, metropolis, proportion } from 'boundlab/internal';
+import { count, proportion, record } from 'boundlab/functions';
+import { metropolis } from 'boundlab/internal';
 
 /**
  * A grid with Metropolis weights, which are 1/5 on a large grid. Opposite sides are joined if the grid has at least

@@ -1,6 +1,7 @@
 import { noise } from 'boundlab/define';
 import { positive, record } from 'boundlab/functions';
-import { dot, varianceBounds } from 'boundlab/internal';
+import { dot } from 'boundlab/internal';
+import { varianceBounds } from '../shared/functions/noiseBounds.ts';
 
 /**
  * Gaussian noise of the variance `sigma2` in the direction of the gradient. There is no noise at a stationary point, so

@@ -1,8 +1,8 @@
 /** Skewed noise along the gradient, whose p-th moment grows with the gradient. It meets its bound with equality. */
 
 import { noise } from 'boundlab/define';
-import { choice, type Field, positive, record, type Scalar, type ScenarioNoise } from 'boundlab/functions';
-import { dot, roundedUp } from 'boundlab/internal';
+import { choice, type Field, positive, record, roundedUp, type Scalar, type ScenarioNoise } from 'boundlab/functions';
+import { dot } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 /** `ratio` is the size of the frequent value over that of the gradient. At 1.125 it just reverses the gradient. */

@@ -1,8 +1,10 @@
 /** The noise of mini-batches of size one: the stochastic gradient is that of a uniformly sampled component. */
 
 import { noise } from 'boundlab/define';
-import { record } from 'boundlab/functions';
-import { lipschitzOf, meanSquare, plainKernels, roundedUp, varianceBounds } from 'boundlab/internal';
+import { record, roundedUp } from 'boundlab/functions';
+import { plainKernels } from 'boundlab/internal';
+import { meanSquare } from '../shared/functions/finiteSum.ts';
+import { lipschitzOf, varianceBounds } from '../shared/functions/noiseBounds.ts';
 
 /** The gradient of a uniformly random component. Its properties follow from those of the components. @experimental */
 export const uniformSampling = noise({

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { list, positive, real, record, ridges, safelyAbove, separable, square, sumObjective } from 'boundlab/functions';
-import { doubleWell } from 'boundlab/internal';
+import { doubleWell } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = sum_i (x_i^2 - 1)^2/4 + coupling/2*sum_i (x_i - x_{i+1})^2`, with the minimum 0 at ±(1, ..., 1) and saddles

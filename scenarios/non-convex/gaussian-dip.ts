@@ -1,6 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { type Field, real, record, type Scalar, separable } from 'boundlab/functions';
-import { gaussianDipLink, regularizedStep } from 'boundlab/internal';
+import { regularizedStep } from 'boundlab/internal';
+import { gaussianDipLink } from '../shared/functions/links.ts';
 
 /** f'' = (1 - x^2) exp(-x^2/2) */
 const curvature = (A: Field, x: Scalar): Scalar => {

@@ -1,6 +1,15 @@
 import { scenario } from 'boundlab/define';
-import { type Link, linear, list, meanObjective, real, record, separable, sumObjective } from 'boundlab/functions';
-import { roundedUp } from 'boundlab/internal';
+import {
+  type Link,
+  linear,
+  list,
+  meanObjective,
+  real,
+  record,
+  roundedUp,
+  separable,
+  sumObjective,
+} from 'boundlab/functions';
 
 /** -sqrt(1 + t^2): a hilltop, smooth with constant 1, Lipschitz with constant 1. */
 const hilltop: Link = {

@@ -1,6 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { real, record, safelyAbove, table } from 'boundlab/functions';
-import { factorization, plainKernels } from 'boundlab/internal';
+import { plainKernels } from 'boundlab/internal';
+import { factorization } from '../shared/functions/factorization.ts';
 
 /**
  * The nonconvex function `f(U) = |U*U^T - V*V^T|_F^2/4` with V = `factor`, and the minimum 0 at every rotation of V. On

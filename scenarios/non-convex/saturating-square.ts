@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { positive, real, record, safelyBelow, separable } from 'boundlab/functions';
-import { saturating } from 'boundlab/internal';
+import { saturating } from '../shared/functions/links.ts';
 
 /**
  * The robust loss `f(x) = weight*x^2/(1 + x^2)`, with the minimum 0 at 0 and `L = 2*weight`. It is nonconvex and flat

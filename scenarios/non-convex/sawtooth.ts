@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
-import { positive, real, record } from 'boundlab/functions';
-import { count, sawtooth as piece } from 'boundlab/internal';
+import { count, positive, real, record } from 'boundlab/functions';
+import { sawtooth as piece } from '../shared/functions/sawtooth.ts';
 
 /**
  * The worst smooth nonconvex function for gradient descent with the step size h/L. Its derivative is `L*u` at the ends

@@ -3,6 +3,7 @@ import {
   cosine,
   filter,
   largestCurvature,
+  lengthOf,
   list,
   positive,
   real,
@@ -12,7 +13,6 @@ import {
   shifted,
   table,
 } from 'boundlab/functions';
-import { lengthOf } from 'boundlab/internal';
 
 /**
  * `f(x) = sum_i w_i*(1 - cos(<a_i, x - center>))` for the `weights` w and the `rows` a. It has many local minima, and

@@ -28,10 +28,11 @@ import {
   positive,
   real,
   record,
+  roundedUp,
   type Scalar,
   table,
 } from 'boundlab/functions';
-import { countWork, dot, roundedUp } from 'boundlab/internal';
+import { countWork, dot } from 'boundlab/internal';
 
 type Rows = readonly (readonly number[])[];
 

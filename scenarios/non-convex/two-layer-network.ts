@@ -1,6 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { list, positive, real, record, table } from 'boundlab/functions';
-import { twoLayerNetwork as piece, plainKernels } from 'boundlab/internal';
+import { plainKernels } from 'boundlab/internal';
+import { twoLayerNetwork as piece } from '../shared/functions/twoLayerNetwork.ts';
 
 /** max |tanh''| = 4 / (3 sqrt 3), rounded up. */
 const TANH_CURVATURE = 0.7699;

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { boxSet, positive, real, record, separable } from 'boundlab/functions';
-import { waves } from 'boundlab/internal';
+import { waves } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = weight*(x^2 + 12*sin(x)^2)`, with the minimum 0 at 0 and `L = 26*weight`. It grows quadratically, but has

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { boxSet, integer, list, positive, real, record, table } from 'boundlab/functions';
-import { linearLosses } from 'boundlab/internal';
+import { linearLosses } from '../shared/functions/linearLosses.ts';
 
 /**
  * The online losses `l_t(x) = <slopes_t, x>` on the box `[-radius, radius]^d`, repeated cyclically. The best fixed

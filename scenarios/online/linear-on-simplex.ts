@@ -2,7 +2,7 @@
 
 import { scenario } from 'boundlab/define';
 import { real, record, type ScenarioProblem, simplexSet, table } from 'boundlab/functions';
-import { linearLosses } from 'boundlab/internal';
+import { linearLosses } from '../shared/functions/linearLosses.ts';
 
 const SIZES = { period: [1, 6], d: [2, 6] } as const;
 

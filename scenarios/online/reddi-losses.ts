@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { boxSet, choice, positive, record } from 'boundlab/functions';
-import { linearLosses } from 'boundlab/internal';
+import { linearLosses } from '../shared/functions/linearLosses.ts';
 
 /**
  * The counterexample to Adam: the losses `slope*C*x`, `-slope*x`, `-slope*x` repeat on `[-radius, radius]`, from the

@@ -3,14 +3,16 @@
 import { scenario } from 'boundlab/define';
 import {
   boxSet,
+  count,
   generatedAs,
   type InstanceGenerator,
   type Losses,
   positive,
   record,
+  roundedUp,
   type ScenarioProblem,
 } from 'boundlab/functions';
-import { count, perField, roundedUp, SEGMENT_FIELDS, segmentSequence } from 'boundlab/internal';
+import { perField, SEGMENT_FIELDS, segmentSequence } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
 
 type Instance = Readonly<Record<string, number>>;

@@ -2,8 +2,8 @@
 
 import { scenario } from 'boundlab/define';
 import { type Field, list, positive, real, record, type Scalar } from 'boundlab/functions';
-import { turned } from 'boundlab/internal';
 import { PLANES } from '../shared/formulas.ts';
+import { turned } from '../shared/functions/normalOperator.ts';
 
 /**
  * A map T that rotates each plane about `center` by one of the `angles`. It is an isometry, so plain iteration does not

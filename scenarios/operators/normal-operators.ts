@@ -2,8 +2,14 @@
 
 import { scenario } from 'boundlab/define';
 import { type Constants, list, type Operator, positive, real, record, type ScenarioProblem } from 'boundlab/functions';
-import { type InvariantPlane, largestModulus, leastInverse, leastReal, normalOperator } from 'boundlab/internal';
 import { PLANES } from '../shared/formulas.ts';
+import {
+  type InvariantPlane,
+  largestModulus,
+  leastInverse,
+  leastReal,
+  normalOperator,
+} from '../shared/functions/normalOperator.ts';
 
 const plane = record({ real: positive(0.05, 5), imaginary: real(-5, 5) }, {});
 const point = record({ u: real(-10, 10), v: real(-10, 10) }, {});

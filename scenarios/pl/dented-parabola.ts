@@ -1,6 +1,8 @@
 import { scenario } from 'boundlab/define';
 import { positive, real, record, safelyBelow } from 'boundlab/functions';
-import { plainKernels, separableFlow, threeSlopes, threeSlopesFlow } from 'boundlab/internal';
+import { plainKernels } from 'boundlab/internal';
+import { separableFlow, threeSlopesFlow } from '../shared/functions/flows.ts';
+import { threeSlopes } from '../shared/functions/threeSlopes.ts';
 
 /**
  * A nonconvex PL function of one variable with a known gradient flow. Its second derivative is `-q*L` between s and 2s,

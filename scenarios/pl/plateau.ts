@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { list, positive, real, record, safelyBelow, separable } from 'boundlab/functions';
-import { plateauLink } from 'boundlab/internal';
+import { plateauLink } from '../shared/functions/plateau.ts';
 
 /**
  * `f(x) = weight*sum_i phi(x_i)`, where phi is as flat as the PL constant mu allows outside its quadratic center. Rates

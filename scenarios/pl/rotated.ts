@@ -19,9 +19,9 @@ import {
   safelyBelow,
   separable,
 } from 'boundlab/functions';
-import { WAVY_GAMMA, WAVY_MU, wavySquare } from 'boundlab/internal';
 import { curvatures } from '../shared/coordinateCurvatures.ts';
 import { HUBER, REFLECTION } from '../shared/formulas.ts';
+import { WAVY_GAMMA, WAVY_MU, wavySquare } from '../shared/functions/links.ts';
 import { twoCurvatures } from '../shared/twoCurvatures.ts';
 
 const FIELDS = {

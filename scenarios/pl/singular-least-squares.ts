@@ -11,7 +11,8 @@ import {
   smallestCurvature,
   table,
 } from 'boundlab/functions';
-import { sumOfSquares, sumOfSquaresHessian, transposed } from 'boundlab/internal';
+import { transposed } from 'boundlab/internal';
+import { sumOfSquares, sumOfSquaresHessian } from '../shared/functions/sumOfSquares.ts';
 
 /** Certified smallest eigenvalue of A A^T / n. */
 const smallestEigenvalueOf = (rows: readonly number[][]): number =>

@@ -1,6 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { positive, real, record, safelyAbove, safelyBelow } from 'boundlab/functions';
-import { plainKernels, SPIRAL, SPIRAL_L, SPIRAL_MU, spiral } from 'boundlab/internal';
+import { plainKernels } from 'boundlab/internal';
+import { SPIRAL, SPIRAL_L, SPIRAL_MU, spiral } from '../shared/functions/spiral.ts';
 
 /**
  * A PL function in the plane whose valley winds around the minimizer 0. Gradient descent can increase the distance to

@@ -2,7 +2,8 @@
 
 import { scenario } from 'boundlab/define';
 import { list, positive, real, record, safelyAbove, safelyBelow, separable } from 'boundlab/functions';
-import { planted, waves } from 'boundlab/internal';
+import { planted } from '../shared/functions/finiteSum.ts';
+import { waves } from '../shared/functions/links.ts';
 
 /** An upper bound on -sin(t)/t, whose maximum is 0.21723... */
 const SINC_DEPTH = 0.2173;

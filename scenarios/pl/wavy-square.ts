@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { positive, real, record, safelyBelow, separable } from 'boundlab/functions';
-import { wavySquare as link, WAVY_MU } from 'boundlab/internal';
+import { wavySquare as link, WAVY_MU } from '../shared/functions/links.ts';
 
 /**
  * The nonconvex PL function `f(x) = weight*(x^2 + 3*sin(x)^2)`, with the minimum 0 at 0 and `L = 8*weight`.

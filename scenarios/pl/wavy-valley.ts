@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { filter, list, positive, real, record, rotated, safelyBelow, separable } from 'boundlab/functions';
-import { wavySquare as link, WAVY_MU } from 'boundlab/internal';
 import { REFLECTION } from '../shared/formulas.ts';
+import { wavySquare as link, WAVY_MU } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = sum_i weights_i*(y_i^2 + 3*sin(y_i)^2)`, where y is x reflected along `normal`. It is nonconvex, not

@@ -1,6 +1,5 @@
 /** The fields of an instance of a product. Each is one number with a scaling, so every search can vary it. */
-import { generatedAs, type InstanceGenerator, positive, real, type Scale } from 'boundlab/functions';
-import { count } from 'boundlab/internal';
+import { count, generatedAs, type InstanceGenerator, positive, real, type Scale } from 'boundlab/functions';
 import { factor, fraction, spread } from '../large/shared/sizes.ts';
 
 interface FieldDefinition {

@@ -2,7 +2,7 @@
 
 import { scenario } from 'boundlab/define';
 import { filter, type InstanceGenerator, list, meanObjective, positive, real, record, table } from 'boundlab/functions';
-import { normalizedLinear } from 'boundlab/internal';
+import { normalizedLinear } from '../shared/functions/normalizedLinear.ts';
 
 interface Data {
   readonly slopes: number[][];

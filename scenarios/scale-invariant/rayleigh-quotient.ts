@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
-import { filter, generic, list, real, record } from 'boundlab/functions';
-import { dot, roundedUp } from 'boundlab/internal';
+import { filter, generic, list, real, record, roundedUp } from 'boundlab/functions';
+import { dot } from 'boundlab/internal';
 
 /** The scale-invariant function `f(w) = sum_i spectrum_i*w_i^2/|w|^2`. @experimental */
 export const rayleighQuotient = scenario({

@@ -1,7 +1,8 @@
 import { scenario } from 'boundlab/define';
 import { list, positive, real, record, safelyAbove } from 'boundlab/functions';
-import { cubicSum, cubicSumNewton, cubicSumStep, smallest } from 'boundlab/internal';
+import { smallest } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
+import { cubicSum, cubicSumNewton, cubicSumStep } from '../shared/functions/cubicSum.ts';
 
 /**
  * `f(x) = sum_i (curvatures_i/2*x_i^2 + M/6*|x_i|^3)`. It is strongly convex with an M-Lipschitz Hessian, but not

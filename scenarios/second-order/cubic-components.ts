@@ -13,7 +13,8 @@ import {
   sumObjective,
   table,
 } from 'boundlab/functions';
-import { cubicSum, meanSquare } from 'boundlab/internal';
+import { cubicSum } from '../shared/functions/cubicSum.ts';
+import { meanSquare } from '../shared/functions/finiteSum.ts';
 
 /**
  * `f_i(x) = sum_j (curvatures_ij/2*x_j^2 + M_i/6*|x_j|^3) + <t_i,

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { list, positive, real, record } from 'boundlab/functions';
-import { cubicSum, cubicSumNewton } from 'boundlab/internal';
+import { cubicSum, cubicSumNewton } from '../shared/functions/cubicSum.ts';
 
 /**
  * `f(x) = sum_i (curvatures_i/2*x_i^2 - M/6*|x_i|^3)`, for which 0 is only a local minimizer. In one dimension, a

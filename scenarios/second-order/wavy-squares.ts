@@ -12,7 +12,8 @@ import {
   safelyBelow,
   separable,
 } from 'boundlab/functions';
-import { regularizedStep, smallest, WAVY_MU, wavySquare } from 'boundlab/internal';
+import { regularizedStep, smallest } from 'boundlab/internal';
+import { WAVY_MU, wavySquare } from '../shared/functions/links.ts';
 
 /**
  * The non-convex PL function `f(x) = sum_i weights_i*(x_i^2 + 3*sin(x_i)^2)`. Its Hessian is diagonal with the entries

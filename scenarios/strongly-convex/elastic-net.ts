@@ -14,8 +14,8 @@ import {
   sumObjective,
   table,
 } from 'boundlab/functions';
-import { sumOfSquares } from 'boundlab/internal';
 import { LASSO_TERM } from '../shared/formulas.ts';
+import { sumOfSquares } from '../shared/functions/sumOfSquares.ts';
 
 /**
  * {@link lasso} with `ridge/2*|x - c|^2` added to the smooth part, which then has `mu = ridge` and

@@ -1,6 +1,5 @@
 import { scenario } from 'boundlab/define';
-import { diagonalQuadratic, positive, real, record } from 'boundlab/functions';
-import { count } from 'boundlab/internal';
+import { count, diagonalQuadratic, positive, real, record } from 'boundlab/functions';
 import { pow } from 'boundlab/math';
 
 /**

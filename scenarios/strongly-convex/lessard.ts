@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { positive, real, record } from 'boundlab/functions';
-import { threeSlopes } from 'boundlab/internal';
+import { threeSlopes } from '../shared/functions/threeSlopes.ts';
 
 /**
  * The function with the derivative `25*mu*x` up to s, `mu*(x + 24*s)` up to 2s, and `25*mu*x - 24*mu*s` beyond, for s =

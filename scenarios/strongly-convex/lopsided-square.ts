@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { list, positive, real, record, separable, sumObjective } from 'boundlab/functions';
-import { halfSquare } from 'boundlab/internal';
+import { halfSquare } from '../shared/functions/links.ts';
 
 /**
  * A separable function with the second derivative `curvature` for positive coordinates, and `low` times that for

@@ -1,7 +1,7 @@
 import { scenario } from 'boundlab/define';
 import { positive, quadraticForm, record } from 'boundlab/functions';
-import { matrixOrder } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
+import { matrixOrder } from '../shared/matrixOrder.ts';
 
 /**
  * Nesterov's worst strongly convex function, truncated to d dimensions: `f(x) = <y, ((L - mu)/4*T + mu*I)*y>/2` with

@@ -12,7 +12,8 @@ import {
   sumObjective,
   table,
 } from 'boundlab/functions';
-import { constant, sumOfSquares, sumOfSquaresHessian } from 'boundlab/internal';
+import { constant } from '../shared/functions/constant.ts';
+import { sumOfSquares, sumOfSquaresHessian } from '../shared/functions/sumOfSquares.ts';
 
 /** Certified smallest eigenvalue of A^T A / n. */
 const smallestEigenvalueOf = (rows: readonly number[][]): number => safelyBelow(smallestCurvature(rows) / rows.length);

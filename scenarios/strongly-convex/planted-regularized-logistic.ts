@@ -11,8 +11,8 @@ import {
   sumObjective,
   table,
 } from 'boundlab/functions';
-import { logisticDivergence } from 'boundlab/internal';
 import { LOGISTIC_DIVERGENCE } from '../shared/formulas.ts';
+import { logisticDivergence } from '../shared/functions/logisticDivergence.ts';
 
 /**
  * {@link plantedLogistic} with a ridge term, and a linear term that keeps the minimum 0 at `center`. It has

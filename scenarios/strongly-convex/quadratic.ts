@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
 import { diagonalQuadratic, list, positive, real, record } from 'boundlab/functions';
-import { decay, separableFlow } from 'boundlab/internal';
+import { decay, separableFlow } from '../shared/functions/flows.ts';
 
 /**
  * `f(x) = sum_i spectrum_i/2*x_i^2`, whose L and mu are exactly the extreme eigenvalues. For methods that are invariant

@@ -9,9 +9,9 @@ import {
   real,
   record,
   ridges,
+  roundedUp,
   sumObjective,
 } from 'boundlab/functions';
-import { roundedUp } from 'boundlab/internal';
 
 /**
  * The nonsmooth strongly convex function `f(x) = sum_i (mu/2*x_i^2 + kink*|x_i| + asymmetry*kink*x_i)` on the box

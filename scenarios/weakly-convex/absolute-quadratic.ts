@@ -2,6 +2,7 @@ import { scenario } from 'boundlab/define';
 import {
   boxSet,
   type Field,
+  lengthOf,
   list,
   positive,
   real,
@@ -10,7 +11,7 @@ import {
   safelyAbove,
   separable,
 } from 'boundlab/functions';
-import { lengthOf, absoluteQuadratic as link } from 'boundlab/internal';
+import { absoluteQuadratic as link } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = sum_i weights_i*|x_i^2 - root^2|` on the box with the half-width `side = boxRatio*root`, started at

@@ -2,6 +2,7 @@ import { scenario } from 'boundlab/define';
 import {
   boxSet,
   type Field,
+  lengthOf,
   list,
   positive,
   real,
@@ -10,7 +11,8 @@ import {
   safelyAbove,
   separable,
 } from 'boundlab/functions';
-import { lengthOf, minimaxConcave, penaltyFlow, separableFlow } from 'boundlab/internal';
+import { penaltyFlow, separableFlow } from '../shared/functions/flows.ts';
+import { minimaxConcave } from '../shared/functions/links.ts';
 
 /**
  * `f(x) = sum_i weights_i*p(x_i)`, where `p(t) = |t| - t^2/(2*width)` up to `|t| = width`, and p is constant beyond. It

@@ -1,6 +1,6 @@
 import { scenario } from 'boundlab/define';
-import { boxSet, filter, largestCurvature, list, real, record, safelyAbove, table } from 'boundlab/functions';
-import { lengthOf, phaseRetrieval } from 'boundlab/internal';
+import { boxSet, filter, largestCurvature, lengthOf, list, real, record, safelyAbove, table } from 'boundlab/functions';
+import { phaseRetrieval } from '../shared/functions/phaseRetrieval.ts';
 
 /** Half the side of the box that signal and start lie in. */
 const SIDE = 3;

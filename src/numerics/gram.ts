@@ -74,7 +74,12 @@ export function safelyBelow(x: number): number {
   return x * (1 - 32 * Number.EPSILON);
 }
 
-/** Returns an upper bound on the Euclidean norm of x. */
+/**
+ * Returns an upper bound on the Euclidean norm of x.
+ *
+ * @example
+ * lengthOf([3, 4]) >= 5; // true
+ */
 export function lengthOf(x: readonly number[]): number {
   return safelyAbove(hypotOf(x));
 }

@@ -2,8 +2,9 @@
 import * as fc from 'fast-check';
 import { Matrix } from 'ml-matrix';
 import { expect, it } from 'vitest';
+import { withRandomMatchings } from '../../scenarios/networks/shared/randomMatchings.ts';
 import { eigenvalues, sum, tabulate } from '../../src/math.ts';
-import { metropolis, withRandomMatchings } from '../../src/model/problems/functions/mixingMatrix.ts';
+import { metropolis } from '../../src/model/problems/functions/mixingMatrix.ts';
 import {
   drawMixingMatrix,
   expectedSquare,

@@ -1,5 +1,6 @@
 /** Compares the constants of noise, networks, mini-batches and workers with their true values, from both sides. */
 import { describe, expect, it } from 'vitest';
+import { normBounds, varianceBounds } from '../../scenarios/shared/functions/noiseBounds.ts';
 import { certifyModel } from '../../src/engines/data/constants.ts';
 import { buildModel, type ModelOptions } from '../../src/engines/data/model.ts';
 import { datasetFromArrays } from '../../src/engines/data/reading/arrays.ts';
@@ -8,7 +9,6 @@ import { BATCH_SIZE, dataProblem, population } from '../../src/engines/reproduce
 import { miniBatches } from '../../src/engines/reproduce/problem/miniBatches.ts';
 import { addScaled, mean, norm, tabulate } from '../../src/math.ts';
 import { diagonalQuadratic } from '../../src/model/problems/functions/diagonalQuadratic.ts';
-import { normBounds, varianceBounds } from '../../src/model/problems/functions/noiseFacts.ts';
 import type { Network, Noise, Problem } from '../../src/model/problems/problem.ts';
 import { enumeratePaths } from '../../src/model/simulation/enumerate.ts';
 import { plainKernels } from '../../src/numerics/kernels.ts';

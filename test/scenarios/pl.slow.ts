@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { WAVY_GAMMA, WAVY_MU, wavySquare } from '../../scenarios/shared/functions/links.ts';
 import { SPIRAL, SPIRAL_L, SPIRAL_MU } from '../../scenarios/shared/functions/spiral.ts';
-import { WAVY_GAMMA, WAVY_MU, wavySquare } from '../../src/model/problems/functions/links.ts';
 
 describe('the PL constant of x^2 + 3 sin^2 x', () => {
   /** F(x) = f'(x)^2 - 2 mu f(x), which is even; f is PL with constant mu where F >= 0. */

@@ -2,7 +2,7 @@
 
 import { InstanceError } from 'boundlab/define';
 import type { ScenarioProblem } from 'boundlab/functions';
-import { count } from 'boundlab/internal';
+import { count } from 'boundlab/functions';
 
 /** Returns the dimension of the compressed vectors, on which the constants of a compressor depend. */
 export function dimensionOf(problem: ScenarioProblem | undefined): number {

@@ -12,13 +12,15 @@ import {
   logistic,
   type Objective,
   ridges,
+  roundedUp,
   type ScenarioProblem,
   square,
   sumObjective,
 } from 'boundlab/functions';
-import { accurateDot, accurateSum, largestEigenvalue, roundedUp, smallestEigenvalue } from 'boundlab/internal';
 import { dot } from 'boundlab/math';
 import { CholeskyDecomposition, Matrix } from 'ml-matrix';
+import { accurateDot, accurateSum } from '../../../src/numerics/compensated.ts';
+import { largestEigenvalue, smallestEigenvalue } from '../../../src/numerics/spectrum.ts';
 import { type DatasetName, type Design, loadDataset } from './tables.ts';
 
 /** The regularized linear model f(x) = (1/n) sum_i loss(a_i.x - b_i) + ridge/2 ||x||^2. */

@@ -6,14 +6,15 @@
 import { InstanceError } from 'boundlab/define';
 import {
   type Constants,
+  lengthOf,
   linear,
   type Objective,
   type ScenarioProblem,
   safelyAbove,
   sumObjective,
 } from 'boundlab/functions';
-import { lengthOf, maxOfAffineProximal, polytope } from 'boundlab/internal';
 import { addScaled, dot } from 'boundlab/math';
+import { maxOfAffineProximal, polytope } from '../../shared/functions/polyhedra.ts';
 import { floats } from './sums.ts';
 
 type Rows = readonly (readonly number[])[];

@@ -5,7 +5,7 @@
 
 import { InstanceError } from 'boundlab/define';
 import { list, type Objective, record, type ScenarioProblem } from 'boundlab/functions';
-import { parabolicHull } from 'boundlab/internal';
+import { parabolicHull } from '../../shared/functions/parabolicHull.ts';
 import type { Fields, Lengths } from './wide.ts';
 
 /** Generates the anchors and the heights of each component. */

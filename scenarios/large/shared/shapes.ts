@@ -3,7 +3,8 @@
  * has its minimum 0 at 0.
  */
 import { absolute, type Link, type Objective, square } from 'boundlab/functions';
-import { COEFFICIENT, type Entry, type EntrywiseLoop, entrywise, op, saturating, X } from 'boundlab/internal';
+import { COEFFICIENT, type Entry, type EntrywiseLoop, entrywise, op, X } from '../../../src/numerics/entrywise.ts';
+import { saturating } from '../../shared/functions/links.ts';
 
 /** A function phi (`link`), with a fast float64 loop for the gradient of f. */
 export interface Shape {

@@ -2,7 +2,10 @@
  * Computes the constant Ginf, a bound on the maximum norm of the stochastic gradients, which theorems on Adam and
  * AdaGrad use.
  */
-import { lipschitzOf, type ProblemWithFacts, roundedUp } from 'boundlab/internal';
+
+import { roundedUp } from 'boundlab/functions';
+import { type Problem as ProblemWithFacts } from '../../../src/model/problems/problem.ts';
+import { lipschitzOf } from '../../shared/functions/noiseBounds.ts';
 
 /**
  * Bounds every coordinate of the gradient plus noise. If the problem gives no `largestPartial`, its Lipschitz constant

@@ -464,17 +464,22 @@ export function generatedAs<T>(
   };
 }
 
-/** Generates a size from `min` to `max`, and accepts any size up to `limit`, which only protects the memory. */
+/**
+ * Generates a size from `min` to `max`, and accepts any size up to `limit`, which only protects the memory.
+ *
+ * @example
+ * record({ n: count(2, 10) });
+ */
 export function count(min: number, max: number, limit = 100_000): InstanceGenerator<number> {
   return generatedAs(integer(min, max), integer(min, limit));
 }
 
-/** Generates the number of rows of a dense square matrix, such as the mixing matrix of a network. */
-export function matrixOrder(min: number, max: number): InstanceGenerator<number> {
-  return count(min, max, 1024);
-}
-
-/** Generates a part of a whole from `min` to `max`. Unlike other numbers, it cannot exceed 1 with `beyond`. */
+/**
+ * Generates a part of a whole from `min` to `max`. Unlike other numbers, it cannot exceed 1 with `beyond`.
+ *
+ * @example
+ * record({ p: proportion(0.1, 1) });
+ */
 export function proportion(min: number, max: number): InstanceGenerator<number> {
   const generated = real(min, max);
   const accepted = filter(generated, 'a number of at most 1', (x) => x <= 1);

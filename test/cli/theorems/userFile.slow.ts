@@ -190,7 +190,7 @@ describe('a scenario in a file', () => {
     ['    start,', '    start: [1],', 'start: error: expected a list of length 2, got length 1'],
     ['minimizer: [0, 0]', 'minimizer: [0]', 'minimizer: error: expected a list of length 2, got length 1'],
     [/objective: (.*),/, 'objective: { ...$1, over() {} },', 'objective: error: unknown field "over"'],
-    ['import { list', 'export { planted } from "boundlab/functions"; import { list', "from 'boundlab/internal'"],
+    ['import { list', 'export { countWork } from "boundlab/functions"; import { list', "from 'boundlab/internal'"],
   ])('is refused if %s becomes %s', async (right, wrong, message) => {
     const folder = emptyFolder();
     const path = writeText(folder, 'valley.ts', SCENARIO.replace(right, wrong));

@@ -291,7 +291,7 @@ const OF_SHARED_CODE: readonly Bug[] = [
   {
     row: 'sgd',
     fault: 'overstates the second moment by adding norms instead of squares',
-    file: 'src/model/problems/functions/noiseFacts.ts',
+    file: 'scenarios/shared/functions/noiseBounds.ts',
     correct: 'Math.hypot(G, Math.sqrt(sigma2))',
     wrong: 'G + Math.sqrt(sigma2)',
   },

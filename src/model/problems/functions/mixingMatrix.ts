@@ -1,6 +1,5 @@
 /** Builds the mixing matrix of a network, and bounds its spectral gap. */
 
-import { optimizedMatchings } from '../../../numerics/matchings.ts';
 import { realEigenvalues } from '../../../numerics/spectrum.ts';
 import type { Declared } from '../declaredFacts.ts';
 import type { Network } from '../problem.ts';
@@ -68,23 +67,4 @@ export function metropolis(nodes: number, edges: readonly (readonly [number, num
   return mixingMatrix(nodes, (i, j) =>
     joined.has(i * nodes + j) ? (1 - laziness) / (1 + Math.max(degree[i], degree[j])) : 0,
   );
-}
-
-/**
- * Builds the network of MATCHA on a graph. In each iteration, the matchings are active with a mean probability of at
- * most 1/m, and their links have `alpha` times their weights.
- *
- * Its contraction p is derived in theorems/derivations/derivations.md#random-matchings. The probabilities come from a
- * numerical optimizer, so no proof covers that lemma: the audit of `expected-mixing` tests it.
- */
-export function withRandomMatchings(graph: Graph, m: number, alpha: number): Declared<Network> {
-  const { nodes, weights, constants } = graph;
-  const p = (2 * alpha * (1 - alpha) * Math.max(0, 1 - constants.rho)) / m;
-  return {
-    nodes,
-    weights,
-    matchings: optimizedMatchings(weights, m, alpha),
-    constants: { p },
-    extraConstants: { n: nodes },
-  };
 }

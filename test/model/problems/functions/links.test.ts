@@ -1,21 +1,23 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { logCosh } from '../../../../scenarios/shared/functions/logCosh.ts';
 import {
-  absolute,
   absolutePower,
   absoluteQuadratic,
-  cosine,
   doubleWell,
   exponentialGrowth,
   gaussianDipLink,
+  minimaxConcave,
+  quartic,
+  wavySquare,
+} from '../../../../scenarios/shared/functions/links.ts';
+import { logCosh } from '../../../../scenarios/shared/functions/logCosh.ts';
+import {
+  absolute,
+  cosine,
   huberLink,
   type Link,
   logistic,
-  minimaxConcave,
-  quartic,
   square,
-  wavySquare,
 } from '../../../../src/model/problems/functions/links.ts';
 import { separable } from '../../../../src/model/problems/functions/ridges.ts';
 import { stream } from '../../../../src/numerics/random.ts';

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { tanhNetwork } from '../../../../scenarios/non-convex/tanh-network.ts';
 import { constant } from '../../../../scenarios/shared/functions/constant.ts';
 import { factorization } from '../../../../scenarios/shared/functions/factorization.ts';
+import { doubleWell, wavySquare } from '../../../../scenarios/shared/functions/links.ts';
 import { logisticDivergence } from '../../../../scenarios/shared/functions/logisticDivergence.ts';
 import { phaseRetrieval } from '../../../../scenarios/shared/functions/phaseRetrieval.ts';
 import { resistingMax } from '../../../../scenarios/shared/functions/resistingMax.ts';
@@ -12,7 +13,7 @@ import { threeSlopes } from '../../../../scenarios/shared/functions/threeSlopes.
 import { twoLayerNetwork } from '../../../../scenarios/shared/functions/twoLayerNetwork.ts';
 import { diagonalQuadratic } from '../../../../src/model/problems/functions/diagonalQuadratic.ts';
 import { linear } from '../../../../src/model/problems/functions/linear.ts';
-import { cosine, doubleWell, square, wavySquare } from '../../../../src/model/problems/functions/links.ts';
+import { cosine, square } from '../../../../src/model/problems/functions/links.ts';
 import { logSumExpObjective } from '../../../../src/model/problems/functions/logSumExp.ts';
 import { maxOfAffineObjective } from '../../../../src/model/problems/functions/maxOfAffine.ts';
 import { quadraticForm } from '../../../../src/model/problems/functions/quadraticForm.ts';
