@@ -1,6 +1,7 @@
 /** `toMatchIterates` passes only what it has exercised, and says what it has not. */
 import { describe, expect, it } from 'vitest';
-import { compareIterates, isMatch } from '../../../src/api/solvers/compareIterates.ts';
+import { compareIterates } from '../../../src/api/solvers/compareIterates.ts';
+import { isMatch } from '../../../src/engines/iterates/compare.ts';
 import { method, type Solver, theorem } from '../../../src/index.ts';
 import { explainMatch, matchCaveats } from '../../../src/output/format/iterate.ts';
 import { beforeStep, descent, FORMS, lastOnly, minus, nesterov, stopping } from '../../support/solvers.ts';

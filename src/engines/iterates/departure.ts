@@ -1,12 +1,6 @@
 /** Explains a counterexample to a solver by comparing it with the method that it has replaced. */
 
 import { UnsupportedError } from '../../common/errors.ts';
-import { methodSymbols } from '../../engines/reproduce/plan/planRun.ts';
-import { iterateSpacing } from '../../engines/solvers/iterateRounding.ts';
-import { iteratesAt } from '../../engines/solvers/iteratesAt.ts';
-import { solverOf } from '../../engines/solvers/solverMethod.ts';
-import { areEqual } from '../../engines/solvers/userSolver.ts';
-import type { Counterexample } from '../../engines/testing/verdict/verdict.ts';
 import { freeSymbols } from '../../language/ir/formula.ts';
 import { parameterFormula } from '../../model/definitions/method.ts';
 import type { Theorem } from '../../model/definitions/theorem.ts';
@@ -16,6 +10,12 @@ import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
 import type { TestCase } from '../../model/simulation/setup/testCase.ts';
 import { claimFormulas, theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 import { symbolText } from '../../model/simulation/text/describe.ts';
+import { methodSymbols } from '../reproduce/plan/planRun.ts';
+import { iterateSpacing } from '../solvers/iterateRounding.ts';
+import { iteratesAt } from '../solvers/iteratesAt.ts';
+import { solverOf } from '../solvers/solverMethod.ts';
+import { areEqual } from '../solvers/userSolver.ts';
+import type { Counterexample } from '../testing/verdict/verdict.ts';
 import { differingCoordinate, firstStep, stepAfter } from './referenceRun.ts';
 
 /** What a solver did on a counterexample. With noise, it describes one run, which the method shares. */

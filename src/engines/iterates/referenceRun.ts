@@ -2,9 +2,6 @@
 
 import { maxOf } from '../../common/arrays.ts';
 import { InstanceError, unsupportedOperation } from '../../common/errors.ts';
-import { bindToProblem } from '../../engines/reproduce/curves/standaloneMethod.ts';
-import { methodSymbols } from '../../engines/reproduce/plan/planRun.ts';
-import { solverSymbols } from '../../engines/solvers/userSolver.ts';
 import { evaluate, freeSymbols } from '../../language/ir/formula.ts';
 import type { MethodContext } from '../../model/definitions/methodContext.ts';
 import type { Theorem } from '../../model/definitions/theorem.ts';
@@ -18,8 +15,10 @@ import { FLOAT32_SPACING, ITERATE_TOLERANCE } from '../../model/simulation/toler
 import { sharedArena } from '../../numerics/arena.ts';
 import { seededStreams, watchedStreams } from '../../numerics/random.ts';
 import { floatField, floatsOf } from '../../numerics/spaces/float64.ts';
-import { listCurves, type Subject } from '../experiments/curves.ts';
-import { expectFormulas, withMethod } from '../theoremAt.ts';
+import { type Curve } from '../reproduce/curves/curve.ts';
+import { bindToProblem } from '../reproduce/curves/standaloneMethod.ts';
+import { methodSymbols } from '../reproduce/plan/planRun.ts';
+import { solverSymbols } from '../solvers/userSolver.ts';
 import { type ComparisonProblem, drawingOracles, type NoiseSample } from './comparisonProblems.ts';
 
 type Values = Record<string, number>;
@@ -46,6 +45,8 @@ export interface Reference {
   readonly name: string;
   /** The given values, and the usual values of a built-in method. */
   readonly values: GivenValues;
+  /** The values of the option `set`. */
+  readonly set: GivenValues;
   readonly theorem: Theorem;
   readonly rule: readonly string[];
   /** Whether the user wrote the method. */
@@ -53,6 +54,8 @@ export interface Reference {
   /** Returns what a solver can read in a run with the horizon T. */
   symbolsAt(T: number, on: ComparisonProblem): object;
   run(on: ComparisonProblem, T: number, round?: typeof Math.fround): ReferenceRun;
+  /** Returns the same reference with another value of one symbol. */
+  withValue(name: string, value: number | string): Reference;
   /** Returns the same reference with another update rule. */
   withRule(rule: string): Reference;
 }
@@ -82,13 +85,9 @@ function adviseSet(names: readonly string[]): string {
   return `Write { set: { ${listed(': ')} } }, or ${listed('=')} in Python.`;
 }
 
-export function resolveReference(reference: Subject, set: GivenValues = {}): Reference {
-  expectFormulas(set);
-  const [curve, ...others] = listCurves([reference]);
+/** Binds the symbols of a curve's method. The caller adds the ways to change it, which need the handbook. */
+export function bindReference(curve: Curve, name: string, set: GivenValues): Omit<Reference, 'withValue' | 'withRule'> {
   const { loaded } = curve;
-  const name = loaded && !loaded.isUserTheorem ? loaded.id : curve.name;
-  if (others.length > 0 || Object.values(set).some(Array.isArray))
-    throw new InstanceError({ where: name, problem: 'each parameter needs one value, and not a list' });
   const given = { ...curve.values, ...set };
   const { theorem, values } = loaded ? { ...loaded, values: given } : bindToProblem(curve.method, given, {}, adviseSet);
   if (!theorem.method || (theorem.system && !(theorem.shape && theorem.system.hasIterate)))
@@ -109,15 +108,12 @@ export function resolveReference(reference: Subject, set: GivenValues = {}): Ref
   return {
     name,
     values,
+    set,
     theorem,
     rule: ruleOf(theorem, values),
     isOwn: (loaded?.isUserTheorem ?? true) && !Object.values(BUILTIN_METHODS).includes(theorem.method),
     symbolsAt,
     run: (on, T, round) => runReference(theorem, scopeAt(T, on), on, round),
-    withRule: (rule) =>
-      loaded
-        ? resolveReference(withMethod(loaded, rule), given)
-        : resolveReference(rule, { ...theorem.method!.defaults, ...given }),
   };
 }
 

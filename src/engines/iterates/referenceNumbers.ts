@@ -9,9 +9,7 @@ import { formatValue, InstanceError } from '../../common/errors.ts';
 import type { Expr } from '../../language/ir/nodes.ts';
 import { allStatements, expressionsOf, subexpressions } from '../../language/ir/traverse.ts';
 import { type Span, spanText } from '../../language/syntax/source.ts';
-import type { GivenValues } from '../../model/simulation/cases/givenValues.ts';
-import type { Subject } from '../experiments/curves.ts';
-import { type Reference, resolveReference } from './referenceRun.ts';
+import { type Reference } from './referenceRun.ts';
 
 export interface ReferenceNumber {
   /** Its symbol, or a description such as 'the number 50 in the update rule'. */
@@ -38,9 +36,8 @@ const ADVICE = {
 const WEIGHT_DECAY = 'lambda';
 
 /** Lists the nonzero values of the parameters, and the numbers in the user's formulas and update rule. */
-export function listNumbers(subject: Subject, set: GivenValues, reference: Reference): ReferenceNumber[] {
-  const { values, theorem, isOwn } = reference;
-  const withValue = (name: string, value: number | string) => resolveReference(subject, { ...set, [name]: value });
+export function listNumbers(reference: Reference): ReferenceNumber[] {
+  const { values, set, theorem, isOwn, withValue } = reference;
   const method = theorem.method!;
   const ofValues = Object.entries(values).flatMap(([name, value]): ReferenceNumber[] => {
     const advice = isOwn ? ADVICE.ofRule : name === WEIGHT_DECAY ? ADVICE.ofWeightDecay : undefined;

@@ -7,15 +7,19 @@
  * matrices, and gets a tall and a wide one.
  */
 
-import { cubicBowl, rotatedQuadratic } from '../../../scenarios/index.ts';
 import { InstanceError } from '../../common/errors.ts';
-import { type Oracles, oraclesOf } from '../../engines/solvers/plainOracles.ts';
 import { diagonalQuadratic } from '../../model/problems/functions/diagonalQuadratic.ts';
 import { l1Norm } from '../../model/problems/functions/l1Norm.ts';
 import { boxSet } from '../../model/problems/functions/sets.ts';
 import type { Shape } from '../../model/problems/oracles/matrixShapes.ts';
 import type { Problem } from '../../model/problems/problem.ts';
 import { seededStreams } from '../../numerics/random.ts';
+import { type Oracles, oraclesOf } from '../solvers/plainOracles.ts';
+
+/** The scenarios of the handbook that build the problems without noise. */
+export type ComparisonScenarios = Readonly<
+  Record<'cubicBowl' | 'rotatedQuadratic', { build(instance: object): Problem }>
+>;
 
 export interface ComparisonProblem {
   /** The lines that describe it in a report. */
@@ -68,7 +72,7 @@ function matrixProblem(rows: number, columns: number): ComparisonProblem {
  * Returns a function whose Hessian varies and one whose Hessian is dense, both with the minimum 0. The points shrink
  * as the curvature `L` grows, so the gradients keep their size.
  */
-function exactProblems(L: number): ComparisonProblem[] {
+function exactProblems({ cubicBowl, rotatedQuadratic }: ComparisonScenarios, L: number): ComparisonProblem[] {
   const spectrum = [1, 0.6, 0.35, 0.2, 0.1, 0.05].map((curvature) => curvature * L);
   const start = [0.4, 1, -0.8, -0.5, 0.9, 0.75].map((entry) => entry / L);
   const center = [0.1, -0.2, 0.3, 0.2, -0.1, 0.15].map((entry) => entry / L);
@@ -106,8 +110,8 @@ function withBox({ description, problem, ...noise }: ComparisonProblem): Compari
 }
 
 /** A line search accepts a first trial step of 1 if L = 1, and has to shorten it if L = 50. */
-const vectorGroups = (): ComparisonProblem[][] =>
-  [[NOISY, SPIKED], [1, 50].flatMap(exactProblems)].flatMap((group) => [
+const vectorGroups = (scenarios: ComparisonScenarios): ComparisonProblem[][] =>
+  [[NOISY, SPIKED], [1, 50].flatMap((L) => exactProblems(scenarios, L))].flatMap((group) => [
     group,
     group.map(withPenalty),
     group.map(withBox),
@@ -124,7 +128,11 @@ const SHAPES = [
  * @param given - The shapes that the user asks for.
  * @throws {@link InstanceError} if a given shape is not a declared one.
  */
-export function comparisonGroups(declared?: Shape, given?: readonly (readonly number[])[]): ComparisonProblem[][] {
+export function comparisonGroups(
+  scenarios: ComparisonScenarios,
+  declared?: Shape,
+  given?: readonly (readonly number[])[],
+): ComparisonProblem[][] {
   const ofMatrices = (given ?? SHAPES).map((sizes) => {
     const [rows, columns] =
       declared?.map((size) => (typeof size === 'number' ? size : sizes[declared.indexOf(size)])) ?? sizes;
@@ -135,7 +143,7 @@ export function comparisonGroups(declared?: Shape, given?: readonly (readonly nu
       });
     return matrixProblem(rows, columns);
   });
-  return declared || given ? [ofMatrices] : [...vectorGroups(), ofMatrices];
+  return declared || given ? [ofMatrices] : [...vectorGroups(scenarios), ofMatrices];
 }
 
 /** The noise that the method got at a point. */
