@@ -1,6 +1,6 @@
 /** The families of products: one function, or a finite sum whose components form two groups. */
 import { count, generatedAs, type InstanceGenerator, positive, safelyAbove } from 'boundlab/functions';
-import { type Facts } from 'boundlab/internal';
+import type { Facts } from 'boundlab/internal';
 import { factor, spread } from '../large/shared/sizes.ts';
 import { type FieldName, type Instance, type Row, splitRatio } from './fields.ts';
 

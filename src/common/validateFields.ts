@@ -103,3 +103,13 @@ export const integer =
 
 export const positive: Check = (value) =>
   Number.isFinite(value) && (value as number) > 0 ? undefined : 'a number > 0';
+
+export const oneOf =
+  (...allowed: readonly unknown[]): Check =>
+  (value) =>
+    allowed.includes(value) ? undefined : allowed.join(' or ');
+export const vector: Check = (value) =>
+  Object(value).length > 0 && Array.from(value as number[]).every(Number.isFinite)
+    ? undefined
+    : 'a vector of finite numbers';
+export const anything: Check = () => undefined;

@@ -1,6 +1,6 @@
 /** The random mixing matrices of MATCHA. */
 
-import { type mixingMatrix } from 'boundlab/functions';
+import type { mixingMatrix } from 'boundlab/functions';
 import type { Declared } from '../../../src/model/problems/declaredFacts.ts';
 import type { Network } from '../../../src/model/problems/problem.ts';
 import { optimizedMatchings } from '../../../src/numerics/matchings.ts';

@@ -4,7 +4,7 @@
  */
 
 import { roundedUp } from 'boundlab/functions';
-import { type Problem as ProblemWithFacts } from '../../../src/model/problems/problem.ts';
+import type { Problem as ProblemWithFacts } from '../../../src/model/problems/problem.ts';
 import { lipschitzOf } from '../../shared/functions/noiseBounds.ts';
 
 /**

@@ -1,6 +1,6 @@
 /** The link functions of single scenarios. The common ones are in `boundlab/functions`. */
 
-import { type Link } from '../../../src/model/problems/functions/links.ts';
+import type { Link } from '../../../src/model/problems/functions/links.ts';
 import { pow } from '../../../src/numerics/pow.ts';
 import { floatField } from '../../../src/numerics/spaces/float64.ts';
 import type { Field, Scalar } from '../../../src/numerics/spaces/space.ts';

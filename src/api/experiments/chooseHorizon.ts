@@ -4,11 +4,13 @@
  */
 
 import type { Control } from '../../common/control.ts';
+import { changeExperiment } from '../../engines/reproduce/change/changeExperiment.ts';
+import type { Request } from '../../engines/reproduce/change/request.ts';
 import { FEWEST_POINTS, showsLinearRate, sweepsIterations } from '../../engines/reproduce/experiment/experiment.ts';
 import type { ChangedExperiment } from '../../engines/reproduce/givenExperiment.ts';
 import { countPasses, endAtAccuracy, followCurve, withDensePoints } from '../../engines/reproduce/rate/horizon.ts';
-import { changeExperiment } from './changeExperiment.ts';
-import type { Request } from './problemOfExperiment.ts';
+import type { ExperimentOptions } from './experimentOptions.ts';
+import { chooseProblem } from './problemOfExperiment.ts';
 
 /** One run may make this many passes over the data, and more until it has read `ENTRIES` numbers. */
 const MOST_PASSES = 300;
@@ -44,7 +46,11 @@ function findLimits(experiment: ChangedExperiment): Limits {
 }
 
 /** Plans the experiment of a request, and chooses its horizon unless the user has done so. */
-export function chooseHorizon(planned: ChangedExperiment, request: Request, control?: Control): ChangedExperiment {
+export function chooseHorizon(
+  planned: ChangedExperiment,
+  request: Request<ExperimentOptions>,
+  control?: Control,
+): ChangedExperiment {
   if (!sweepsIterations(planned)) return planned;
   if (request.keepsSweep) return endAtAccuracy(planned);
   // Tuned values are the best only for the horizon at which they were selected.
@@ -54,7 +60,9 @@ export function chooseHorizon(planned: ChangedExperiment, request: Request, cont
   const last = planned.values.at(-1)!;
   const horizon = Math.max(FEWEST_POINTS, Math.min(most, Math.max(fewest, last)));
   const isSame = horizon === last && !isApproximate;
-  const experiment = isSame ? planned : changeExperiment({ ...request, horizon, isApproximate }, control);
+  const experiment = isSame
+    ? planned
+    : changeExperiment({ ...request, horizon, isApproximate }, chooseProblem, control);
   if (!showsLinearRate(experiment)) return endAtAccuracy(experiment);
   return followCurve(experiment, Math.min(most, Math.max(LONGEST.usual, (fewest * MOST_PASSES) / FEWEST_PASSES)));
 }

@@ -1,19 +1,16 @@
 /** Reads the options `data` and `model` of `reproduce`, and chooses the sweep of a claim on generalization. */
 
 import { type Control, reporter } from '../../common/control.ts';
-import type { Curve } from '../../engines/reproduce/curves/curve.ts';
+import { assumedParts, reject, type Subject } from '../../engines/reproduce/change/request.ts';
 import type { DeclaredExperiment } from '../../engines/reproduce/experiment/experiment.ts';
 import { population } from '../../engines/reproduce/problem/dataProblem.ts';
 import { withScenario } from '../../engines/reproduce/problem/parts.ts';
 import type { Reproduction } from '../../engines/reproduce/result/reproduction.ts';
-import { isSame } from '../../language/ir/traverse.ts';
-import type { Theorem } from '../../model/definitions/theorem.ts';
 import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.ts';
-import { hypothesisOf } from '../../model/simulation/setup/hypotheses.ts';
 import { loadFashionMnist } from '../node/fashionMnist.ts';
 import type { Problem } from '../problem/problem.ts';
 import { populationOfImages, problemOfFile, problemOfImages } from '../problem/realData.ts';
-import { assumedParts, reject, type Subject } from './problemOfExperiment.ts';
+import type { ExperimentOptions } from './experimentOptions.ts';
 
 interface OnData {
   readonly problem: Problem;
@@ -23,7 +20,7 @@ interface OnData {
 /**
  * Returns undefined if the experiment does not run on data. A claim on generalization runs on the images by default.
  */
-export function chooseData({ curve, own, options }: Subject, control?: Control): OnData | undefined {
+export function chooseData({ curve, own, options }: Subject<ExperimentOptions>, control?: Control): OnData | undefined {
   const training = curve.loaded?.theorem.training;
   const isOnImages = training && options.on === undefined && (!own || own.spec.model);
   const { data = isOnImages ? 'fashion-mnist' : undefined, model = 'logistic' } = options;
@@ -59,19 +56,4 @@ export function moveToImages(experiment: DeclaredExperiment): DeclaredExperiment
   const underTest = { ...experiment.underTest, library };
   const casesAt = (value: number) => [resolveDeclaredCase(underTest, { ...experiment.declaredAt(value), objective })];
   return { ...experiment, underTest, casesAt };
-}
-
-/** Tests whether the size of the training set can be swept. */
-export function hasFreeSize({ training, parameters }: Theorem): boolean {
-  const size = training?.hasWorkers ? 'm' : 'n';
-  if (!(size in parameters)) return false;
-  const rule = hypothesisOf(parameters[size]);
-  return rule.kind === 'range' && !isSame(rule.low, rule.high);
-}
-
-/** Whether an experiment without a declaration sweeps the size of the training set, and not the horizon. */
-export function sweepsExamples({ loaded, values }: Curve, { experiment, set }: Subject['options']): boolean {
-  const theorem = loaded?.theorem;
-  const isSet = (theorem?.training?.hasWorkers ? 'm' : 'n') in { ...values, ...set };
-  return theorem?.training !== undefined && experiment !== 'T' && hasFreeSize(theorem) && !isSet;
 }

@@ -2,6 +2,8 @@
 
 import { InstanceError } from '../../common/errors.ts';
 import { formatValues } from '../../common/layout.ts';
+import { changeExperiment } from '../../engines/reproduce/change/changeExperiment.ts';
+import type { Request } from '../../engines/reproduce/change/request.ts';
 import { USUAL_VALUES } from '../../engines/reproduce/curves/usualValues.ts';
 import { isStepSize, unlessRejected } from '../../engines/reproduce/experiment/experiment.ts';
 import { fromClaim } from '../../engines/reproduce/plan/sharedMeasure.ts';
@@ -9,15 +11,15 @@ import type { MethodRow } from '../../model/reader/fields/surveyRow.ts';
 import { BUILTIN_METHODS } from '../../model/reader/json.ts';
 import { listRates, surveyRows } from '../survey/rows.ts';
 import { findCell, isCellName, nameCell, resolveWithCell } from './cells.ts';
-import { changeExperiment } from './changeExperiment.ts';
 import { cellExperiment } from './declaredExperiments.ts';
-import type { Request } from './problemOfExperiment.ts';
+import type { ExperimentOptions } from './experimentOptions.ts';
+import { chooseProblem } from './problemOfExperiment.ts';
 
-const rowsOf = ({ options: { experiment } }: Request): string[] =>
+const rowsOf = ({ options: { experiment } }: Request<ExperimentOptions>): string[] =>
   isCellName(experiment) ? [findCell(experiment).method] : [];
 
 /** Names a cell of the same row that has a bound with the same options, if these give the problem. */
-export function suggestNeighbor(request: Request): string | undefined {
+export function suggestNeighbor(request: Request<ExperimentOptions>): string | undefined {
   const { curve, options } = request;
   const neighbor = listRates(options.on ? rowsOf(request) : []).find((cell) => {
     const loaded = resolveWithCell(nameCell(cell));
@@ -27,7 +29,7 @@ export function suggestNeighbor(request: Request): string | undefined {
     const own = cellExperiment(cell);
     const shared = fromClaim(loaded.theorem, own.claim);
     const moved = { ...request, own, shared, curve: { ...curve, loaded, method: undefined } };
-    return unlessRejected(() => changeExperiment(moved).last.plan.claim);
+    return unlessRejected(() => changeExperiment(moved, chooseProblem).last.plan.claim);
   });
   return neighbor && `the cell ${nameCell(neighbor)} has a bound on this problem`;
 }
@@ -42,7 +44,10 @@ const isFar = (a: number, b: number): boolean => Math.max(a / b, b / a, (1 - a) 
  *
  * @param used - Undefined if the cell cannot run.
  */
-export function suggestUsualValues(request: Request, used?: Readonly<Record<string, number>>): string | undefined {
+export function suggestUsualValues(
+  request: Request<ExperimentOptions>,
+  used?: Readonly<Record<string, number>>,
+): string | undefined {
   const { curve, options } = request;
   const name = rowsOf(request)
     .flatMap((row) => [curve.loaded!.theorem.method, ...(surveyRows[row] as MethodRow).methods])
@@ -60,7 +65,7 @@ export function suggestUsualValues(request: Request, used?: Readonly<Record<stri
 }
 
 /** Adds both suggestions to the error with which the theorem of a cell refuses a given problem. */
-export function withAlternatives<T>(request: Request, action: () => T): T {
+export function withAlternatives<T>(request: Request<ExperimentOptions>, action: () => T): T {
   try {
     return action();
   } catch (error) {

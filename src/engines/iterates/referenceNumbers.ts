@@ -9,7 +9,7 @@ import { formatValue, InstanceError } from '../../common/errors.ts';
 import type { Expr } from '../../language/ir/nodes.ts';
 import { allStatements, expressionsOf, subexpressions } from '../../language/ir/traverse.ts';
 import { type Span, spanText } from '../../language/syntax/source.ts';
-import { type Reference } from './referenceRun.ts';
+import type { Reference } from './referenceRun.ts';
 
 export interface ReferenceNumber {
   /** Its symbol, or a description such as 'the number 50 in the update rule'. */

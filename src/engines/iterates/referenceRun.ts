@@ -15,7 +15,7 @@ import { FLOAT32_SPACING, ITERATE_TOLERANCE } from '../../model/simulation/toler
 import { sharedArena } from '../../numerics/arena.ts';
 import { seededStreams, watchedStreams } from '../../numerics/random.ts';
 import { floatField, floatsOf } from '../../numerics/spaces/float64.ts';
-import { type Curve } from '../reproduce/curves/curve.ts';
+import type { Curve } from '../reproduce/curves/curve.ts';
 import { bindToProblem } from '../reproduce/curves/standaloneMethod.ts';
 import { methodSymbols } from '../reproduce/plan/planRun.ts';
 import { solverSymbols } from '../solvers/userSolver.ts';

@@ -1,6 +1,6 @@
 /** Tests that `where` restricts the symbols of the problem, and never declares others of the same name. */
 import { expect, it } from 'vitest';
-import { hasFreeSize } from '../../../../src/api/experiments/realDataOfExperiment.ts';
+import { hasFreeSize } from '../../../../src/engines/reproduce/change/request.ts';
 import { meetEquations } from '../../../../src/model/simulation/cases/meetEquations.ts';
 import { roundTripChanges } from '../../../support/roundTrip.ts';
 import { stated, type TestText } from '../../../support/stated.ts';

@@ -10,33 +10,32 @@
  * Every data set can be split, so asking the problem would accept the third, and report workers that do not exist.
  */
 
-import type { Control } from '../../common/control.ts';
-import { checkFields, integer } from '../../common/validateFields.ts';
-import type { Curve } from '../../engines/reproduce/curves/curve.ts';
-import { assumesPenalty, type PlannedJob } from '../../engines/reproduce/curves/runCurves.ts';
-import { USUAL_WORKERS } from '../../engines/reproduce/curves/trainingRuns.ts';
-import { sweepsIterations } from '../../engines/reproduce/experiment/experiment.ts';
-import { shortValue } from '../../engines/reproduce/experiment/judgment.ts';
-import { allConstants } from '../../engines/reproduce/plan/bestParameters.ts';
-import { findWorkerCount } from '../../engines/reproduce/plan/workerRows.ts';
-import type { Graph } from '../../engines/reproduce/problem/graph.ts';
-import { buildPart, hasActivePenalty, type ProblemParts, withGraph } from '../../engines/reproduce/problem/parts.ts';
-import { PENALTY_OPTIONS } from '../../engines/reproduce/problem/penalty.ts';
-import { expectFewWorkers } from '../../engines/reproduce/problem/rows.ts';
-import { evaluate, freeSymbols } from '../../language/ir/formula.ts';
-import type { Theorem } from '../../model/definitions/theorem.ts';
-import { AXES } from '../../model/problems/assumption.ts';
-import type { Network } from '../../model/problems/problem.ts';
-import { constantShape } from '../../model/reader/proposals/families.ts';
-import { evaluateGiven, type GivenValues } from '../../model/simulation/cases/givenValues.ts';
-import { floatScopeOf } from '../../model/simulation/setup/symbolValues.ts';
-import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
-import { inEngineSymbols, symbolText } from '../../model/simulation/text/describe.ts';
-import { validateOptions } from '../optionFields.ts';
-import { Problem } from '../problem/problem.ts';
-import { expectValues, parameterNames } from '../theoremAt.ts';
-import { assumedParts, hasWorkers, type Request, RING, reject, ringOf } from './problemOfExperiment.ts';
-import { LENGTH_OPTIONS, UNITS } from './run.ts';
+import type { Control } from '../../../common/control.ts';
+import { checkFields, integer } from '../../../common/validateFields.ts';
+import { evaluate, freeSymbols } from '../../../language/ir/formula.ts';
+import type { Theorem } from '../../../model/definitions/theorem.ts';
+import { AXES } from '../../../model/problems/assumption.ts';
+import type { Network } from '../../../model/problems/problem.ts';
+import { constantShape } from '../../../model/reader/proposals/families.ts';
+import { evaluateGiven, type GivenValues } from '../../../model/simulation/cases/givenValues.ts';
+import { floatScopeOf } from '../../../model/simulation/setup/symbolValues.ts';
+import { theoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import { inEngineSymbols, symbolText } from '../../../model/simulation/text/describe.ts';
+import type { Curve } from '../curves/curve.ts';
+import { expectValues, parameterNames } from '../curves/parameterValues.ts';
+import { assumesPenalty, type PlannedJob } from '../curves/runCurves.ts';
+import { USUAL_WORKERS } from '../curves/trainingRuns.ts';
+import { sweepsIterations } from '../experiment/experiment.ts';
+import { shortValue } from '../experiment/judgment.ts';
+import { allConstants } from '../plan/bestParameters.ts';
+import { findWorkerCount } from '../plan/workerRows.ts';
+import type { Graph } from '../problem/graph.ts';
+import { buildPart, hasActivePenalty, type ProblemParts } from '../problem/parts.ts';
+import { PENALTY_OPTIONS } from '../problem/penalty.ts';
+import { expectFewWorkers } from '../problem/rows.ts';
+import { WORKER_FIELDS } from '../problem/workerFields.ts';
+import { LENGTH_OPTIONS, UNITS } from '../record/runLength.ts';
+import { assumedParts, hasWorkers, type Request, RING, reject, ringOf, type VariableProblem } from './request.ts';
 
 /** These quantities are set last and in this order, since the dimension and the other fields change them. */
 const DEPENDENT = ['workers', 'split', 'kappa', 'variance', 'network'];
@@ -49,7 +48,7 @@ const EXCLUSIVE = [
 const RELATIVE_ERROR = 1e-3;
 
 const isClose = (used: number, value: number): boolean => Math.abs(used - value) <= RELATIVE_ERROR * Math.abs(value);
-const quantitiesOf = (problem: Problem): readonly string[] => Problem.recipeOf(problem)?.options ?? [];
+const quantitiesOf = (problem: VariableProblem): readonly string[] => problem.recipe?.options ?? [];
 const symbolOf = (theorem: Theorem, name: string): string => Object.keys(inEngineSymbols(theorem, { [name]: 0 }))[0];
 const workerCountOf = ({ loaded }: Curve): string | undefined => loaded && findWorkerCount(loaded.theorem);
 
@@ -104,7 +103,7 @@ export function expectUsedParts(parts: ProblemParts, explain: (part: string) => 
 }
 
 /** Lists the names that can be set or swept. */
-export function listSettings(request: Request, problem: Problem): string[] {
+export function listSettings(request: Request, problem: VariableProblem): string[] {
   const { curve } = request;
   const theorem = curve.loaded?.theorem;
   const parameters = theorem ? parameterNames(theorem).map((name) => symbolText(theorem, name)) : [];
@@ -118,18 +117,23 @@ export function listSettings(request: Request, problem: Problem): string[] {
 /**
  * Returns the constants of a problem as the theorem names them. For a finite sum, its L may be that of the components.
  */
-export function constantsFor({ loaded }: Curve, { parts }: Pick<Problem, 'parts'>): Record<string, number> {
+export function constantsFor({ loaded }: Curve, { parts }: Pick<VariableProblem, 'parts'>): Record<string, number> {
   return loaded ? allConstants(theoremUnderTest(loaded.id, loaded.theorem, parts.library), parts.instance, 1) : {};
 }
 
 interface Settings {
-  readonly problem: Problem;
+  readonly problem: VariableProblem;
   /** The values of the method's parameters. */
   readonly values: GivenValues;
 }
 
 /** @throws {@link DefinitionError} if a name is unknown, or its value would have no effect. */
-export function applySettings(request: Request, base: Problem, given: GivenValues, control?: Control): Settings {
+export function applySettings(
+  request: Request,
+  base: VariableProblem,
+  given: GivenValues,
+  control?: Control,
+): Settings {
   const { curve } = request;
   const entries = Object.entries(given).map(([written, value]) => ({
     written,
@@ -162,22 +166,28 @@ export function applySettings(request: Request, base: Problem, given: GivenValue
   return { problem, values: readParameters(request, problem, values) };
 }
 
-const isQuantity = (problem: Problem, name: string): boolean =>
+const isQuantity = (problem: VariableProblem, name: string): boolean =>
   [...quantitiesOf(problem), 'workers', 'split', 'network', 'batch', 'variance'].includes(name);
 
-function varyProblem(request: Request, problem: Problem, name: string, value: number | string, control?: Control) {
+function varyProblem(
+  request: Request,
+  problem: VariableProblem,
+  name: string,
+  value: number | string,
+  control?: Control,
+) {
   const where = `set, ${name}`;
   const choices = (): string => `Choose from ${listSettings(request, problem).join(', ')}.`;
   const unused = whyUnused(request, name);
   if (unused) reject(where, `${unused}, so the value would have no effect`, choices());
-  if (['split', 'workers', 'network'].includes(name)) validateOptions({ [name]: value }, [name]);
+  if (Object.hasOwn(WORKER_FIELDS, name)) checkFields({ [name]: value }, WORKER_FIELDS, 'options');
   else if (typeof value !== 'number') reject(where, 'a quantity of the problem must be a number');
 
   const { shards, instance, library } = problem.parts;
   const nodes = name === 'network' && (buildPart<Network>(problem.parts, 'network')?.nodes ?? shards?.length);
-  if (nodes) return Problem.fromParts(withGraph(problem.parts, nodes, value as Graph));
+  if (nodes) return problem.withGraph(nodes, value as Graph);
   const isTrainedOnRing = request.curve.loaded?.theorem.training && instance.network?.scenario === RING;
-  const vary = (to: number | string): Problem => Problem.recipeOf(problem)!.vary(name, to, control);
+  const vary = (to: number | string): VariableProblem => problem.recipe!.vary(name, to, control);
   if (name === 'workers' && isTrainedOnRing)
     return (shards ? vary(value) : problem).withPart('network', ringOf(library, Number(value)));
   if (name === 'workers' && value === shards?.length) return problem;
@@ -191,7 +201,7 @@ function varyProblem(request: Request, problem: Problem, name: string, value: nu
 }
 
 /** A theorem may take L from the components. Its condition number is then an affine function of that of the problem. */
-function withConditionNumber(curve: Curve, kappa: number, vary: (kappa: number) => Problem): Problem {
+function withConditionNumber(curve: Curve, kappa: number, vary: (kappa: number) => VariableProblem): VariableProblem {
   if (!(kappa >= 1)) reject('set, kappa', `a condition number is at least 1, but it is ${kappa}`);
   const quotient = ({ L, mu }: Readonly<Record<string, number>>): number => L / mu;
   const varied = vary(kappa);
@@ -203,7 +213,7 @@ function withConditionNumber(curve: Curve, kappa: number, vary: (kappa: number) 
 }
 
 /** Validates the values for the method, and turns that of a sequence into the parameters of its family. */
-function readParameters(request: Request, problem: Problem, values: GivenValues): GivenValues {
+function readParameters(request: Request, problem: VariableProblem, values: GivenValues): GivenValues {
   const { curve, shared } = request;
   if (!curve.loaded) return values;
   const { id, theorem } = curve.loaded;
@@ -237,7 +247,7 @@ function constantSequence(
   return { ...Object.fromEntries(shape), [height]: (target - termAt(0)) / (termAt(1) - termAt(0)) };
 }
 
-function rejectName(request: Request, problem: Problem, name: string, value: number | string): never {
+function rejectName(request: Request, problem: VariableProblem, name: string, value: number | string): never {
   const { id, theorem } = request.curve.loaded!;
   const where = `theorem ${id}`;
   const names = listSettings(request, problem);

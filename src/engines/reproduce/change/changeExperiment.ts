@@ -7,18 +7,16 @@
  * would turn off what the cell is about, since many bounds are smallest without momentum or local steps.
  */
 
-import type { Control } from '../../common/control.ts';
-import { withoutUndefined } from '../../common/records.ts';
-import { hasLinearRate } from '../../engines/reproduce/bound/boundDecay.ts';
-import { type Job, type PlannedJob, planJob, withAdvice } from '../../engines/reproduce/curves/runCurves.ts';
-import { USUAL_WORKERS } from '../../engines/reproduce/curves/trainingRuns.ts';
-import {
-  describeEnds,
-  describeGrid,
-  describeTuning,
-  type Selection,
-  tuneJob,
-} from '../../engines/reproduce/curves/tuner.ts';
+import type { Control } from '../../../common/control.ts';
+import { withoutUndefined } from '../../../common/records.ts';
+import type { CaseSpec } from '../../../model/definitions/caseSpec.ts';
+import type { ExperimentSpec } from '../../../model/reader/fields/experimentSpec.ts';
+import type { GivenValues } from '../../../model/simulation/cases/givenValues.ts';
+import { isOfFamily } from '../../../model/simulation/setup/hypotheses.ts';
+import { hasLinearRate } from '../bound/boundDecay.ts';
+import { type Job, type PlannedJob, planJob, withAdvice } from '../curves/runCurves.ts';
+import { USUAL_WORKERS } from '../curves/trainingRuns.ts';
+import { describeEnds, describeGrid, describeTuning, type Selection, tuneJob } from '../curves/tuner.ts';
 import {
   type Experiment,
   isStepSize,
@@ -26,29 +24,33 @@ import {
   showsLinearRate,
   sweepsIterations,
   unlessRejected,
-} from '../../engines/reproduce/experiment/experiment.ts';
-import { joinNotes, shortValue } from '../../engines/reproduce/experiment/judgment.ts';
-import { type ChangedExperiment, joinPoints } from '../../engines/reproduce/givenExperiment.ts';
-import { HORIZON } from '../../engines/reproduce/plan/bestParameters.ts';
+} from '../experiment/experiment.ts';
+import { joinNotes, shortValue } from '../experiment/judgment.ts';
+import { type ChangedExperiment, joinPoints } from '../givenExperiment.ts';
+import { HORIZON } from '../plan/bestParameters.ts';
+import { buildsEachPoint, expectCompatibleFields, spaceSweep } from '../plan/declaredExperiment.ts';
+import type { SharedMeasure } from '../plan/sharedMeasure.ts';
+import { findWorkerCount } from '../plan/workerRows.ts';
+import type { Budget } from '../record/budget.ts';
+import { AXIS_LABELS, budgetOf, LENGTH_OPTIONS, type RunLength, UNITS } from '../record/runLength.ts';
 import {
-  buildsEachPoint,
-  expectCompatibleFields,
-  spaceSweep,
-} from '../../engines/reproduce/plan/declaredExperiment.ts';
-import type { SharedMeasure } from '../../engines/reproduce/plan/sharedMeasure.ts';
-import { findWorkerCount } from '../../engines/reproduce/plan/workerRows.ts';
-import type { Budget } from '../../engines/reproduce/record/budget.ts';
-import type { CaseSpec } from '../../model/definitions/caseSpec.ts';
-import type { ExperimentSpec } from '../../model/reader/fields/experimentSpec.ts';
-import type { GivenValues } from '../../model/simulation/cases/givenValues.ts';
-import { isOfFamily } from '../../model/simulation/setup/hypotheses.ts';
-import { Problem } from '../problem/problem.ts';
-import { chooseProblem, givenCase, ownCase, type Request, reject } from './problemOfExperiment.ts';
-import { sweepsExamples } from './realDataOfExperiment.ts';
-import { AXIS_LABELS, budgetOf, LENGTH_OPTIONS, type RunLength, UNITS } from './run.ts';
+  givenCase,
+  isProblem,
+  ownCase,
+  type Request,
+  reject,
+  type Subject,
+  sweepsExamples,
+  type VariableProblem,
+} from './request.ts';
 import { applySettings, constantsFor, expectUsed, isParameter, listSettings, quantityOf } from './settings.ts';
 
 type Sweep = ExperimentSpec['sweep'];
+
+interface Change extends Request {
+  /** Returns the problem at a value of the swept variable. It may come from the handbook or from a file. */
+  chooseProblem(subject: Subject, swept: Readonly<Record<string, number>>, control?: Control): VariableProblem;
+}
 
 const LABELS: Readonly<Record<string, string>> = {
   ...AXIS_LABELS,
@@ -76,11 +78,16 @@ const variableOf = (sweep: Sweep): string => Object.keys(sweep)[0];
 const unitOf = (swept: string): Budget['unit'] | undefined =>
   sweepsIterations({ swept }) ? 'iterations' : UNITS[swept as keyof RunLength];
 
-const ownProblem = ({ curve, own }: Request, value: number): Problem =>
+const ownProblem = ({ curve, own, chooseProblem }: Change, value: number): VariableProblem =>
   chooseProblem({ curve, own, options: {} }, { [own!.swept]: value });
 
 /** Builds the changed experiment. Nothing is run, apart from a few iterations that measure a cost. */
-export function changeExperiment(request: Request, control?: Control): ChangedExperiment {
+export function changeExperiment(
+  asked: Request,
+  chooseProblem: Change['chooseProblem'],
+  control?: Control,
+): ChangedExperiment {
+  const request = { ...asked, chooseProblem };
   const { curve, own, shared, options } = request;
   const where = curve.loaded ? `theorem ${curve.loaded.id}` : `method ${curve.name}`;
   const base = chooseProblem(request, {}, control);
@@ -91,7 +98,7 @@ export function changeExperiment(request: Request, control?: Control): ChangedEx
   // All points of a sweep over k come from one run.
   const ends = swept === 'k' ? values.slice(-1) : values;
   const isOwnSweep = swept === own?.swept;
-  const isProblemSwept = isOwnSweep ? !(options.on instanceof Problem) : buildsEachPoint(options.on);
+  const isProblemSwept = isOwnSweep ? !isProblem(options.on) : buildsEachPoint(options.on);
   const jobs = ends.map((value) => {
     const problem = isProblemSwept ? chooseProblem(request, { [swept]: value }, control) : base;
     return jobAt(request, problem, { spec, swept, value }, control);
@@ -114,7 +121,7 @@ export function changeExperiment(request: Request, control?: Control): ChangedEx
 
 /** Tunes the curve at each point. The other parameters have the values that they would have without tuning. */
 function tuneJobs(
-  { shared, options: { tune, seed = 1 } }: Request,
+  { shared, options: { tune, seed = 1 } }: Change,
   jobs: readonly Job[],
   inherited: readonly GivenValues[],
   { stepsTo }: Experiment['spec'],
@@ -157,7 +164,7 @@ const endingAt = ([first, last]: readonly number[], end: number) =>
   [Math.ceil((first * end) / last), Math.floor(end)] as const;
 
 /** A linear rate keeps its first iteration, where its linear phase begins. */
-function withHorizon(spec: ExperimentSpec, { horizon, shared }: Request): ExperimentSpec {
+function withHorizon(spec: ExperimentSpec, { horizon, shared }: Change): ExperimentSpec {
   const [[swept, range]] = Object.entries(spec.sweep);
   if (horizon === undefined || !sweepsIterations({ swept })) return spec;
   if (range.length > 2)
@@ -168,7 +175,7 @@ function withHorizon(spec: ExperimentSpec, { horizon, shared }: Request): Experi
 }
 
 /** Takes the sweep from the options, or else from the experiment if the problem can follow it. */
-function chooseSpec(request: Request, problem: Problem): ExperimentSpec {
+function chooseSpec(request: Change, problem: VariableProblem): ExperimentSpec {
   const { curve, own, shared, options } = request;
   const { sweep = inheritedSweep(request, problem), stepsTo, settles, against, points, note } = options;
   const swept = variableOf(sweep);
@@ -199,14 +206,14 @@ function chooseSpec(request: Request, problem: Problem): ExperimentSpec {
  *
  * @param keepsAxis - Whether the formula on the horizontal axis still varies on the new problem.
  */
-function questionOf({ spec }: Experiment, problem: Problem, keepsAxis: boolean): Partial<ExperimentSpec> {
+function questionOf({ spec }: Experiment, problem: VariableProblem, keepsAxis: boolean): Partial<ExperimentSpec> {
   const { stepsTo, settles, points, against, xLabel } = spec;
   const least = problem.parts.source === 'scenario' ? 0 : LEAST_TARGET;
   const axis = keepsAxis || !against ? { against, xLabel } : {};
   return { stepsTo: stepsTo && Math.max(stepsTo, least), settles, points, ...axis };
 }
 
-function inheritedSweep(request: Request, problem: Problem): Sweep {
+function inheritedSweep(request: Change, problem: VariableProblem): Sweep {
   const { curve, own, shared, options } = request;
   const { training } = curve.loaded?.theorem ?? {};
   const size = training?.hasWorkers ? 'm' : 'n';
@@ -237,7 +244,7 @@ function inheritedSweep(request: Request, problem: Problem): Sweep {
   );
 }
 
-const valuesByQuantity = ({ curve, options }: Request): GivenValues =>
+const valuesByQuantity = ({ curve, options }: Change): GivenValues =>
   Object.fromEntries(
     Object.entries({ ...curve.values, ...options.set }).map(([name, value]) => [quantityOf(curve, name), value]),
   );
@@ -245,7 +252,7 @@ const valuesByQuantity = ({ curve, options }: Request): GivenValues =>
 /**
  * Tests whether a value that is set replaces one that the experiment varies. Its axis, such as nT, would then be wrong.
  */
-function fixesVaryingSize(request: Request, range: readonly number[]): boolean {
+function fixesVaryingSize(request: Change, range: readonly number[]): boolean {
   const { own, options, horizon } = request;
   const hasLength = horizon !== undefined || LENGTH_OPTIONS.some((option) => options[option] !== undefined);
   const names = [...Object.keys(valuesByQuantity(request)), ...(hasLength && !own!.isScaling ? ['T'] : [])];
@@ -269,7 +276,7 @@ interface SweptValue extends Pick<Experiment, 'spec' | 'swept'> {
 }
 
 /** Gives each value that is set or swept to the problem or to the method. */
-function jobAt(request: Request, base: Problem, point: SweptValue, control?: Control): Job {
+function jobAt(request: Change, base: VariableProblem, point: SweptValue, control?: Control): Job {
   const { curve, own, options } = request;
   const { swept, value } = point;
   const given = { ...curve.values, ...options.set };
@@ -290,7 +297,7 @@ function jobAt(request: Request, base: Problem, point: SweptValue, control?: Con
 }
 
 function budgetAt(
-  { curve, own, options, horizon }: Request,
+  { curve, own, options, horizon }: Change,
   { spec, swept, value }: SweptValue,
   steps?: number,
 ): Budget {
@@ -320,7 +327,7 @@ function budgetAt(
  *
  * @param value - Undefined in another sweep, which gets only the parameters that are the same at all points.
  */
-function inheritedValues(request: Request, job: Job, value: number | undefined): GivenValues {
+function inheritedValues(request: Change, job: Job, value: number | undefined): GivenValues {
   const { own } = request;
   if (!own) return {};
   const last = own.values.at(-1)!;

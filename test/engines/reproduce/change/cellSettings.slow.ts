@@ -3,17 +3,17 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { nameCell } from '../../../src/api/experiments/cells.ts';
-import type { ExperimentOptions } from '../../../src/api/experiments/experimentOptions.ts';
-import { reproduceTheorem } from '../../../src/api/experiments/reproduceTheorem.ts';
-import type { DataProblemOptions } from '../../../src/api/problem/problem.ts';
-import { listCells } from '../../../src/api/survey/rows.ts';
-import { BoundlabError } from '../../../src/common/errors.ts';
-import { shortValue } from '../../../src/engines/reproduce/experiment/judgment.ts';
-import type { Reproduction } from '../../../src/engines/reproduce/result/reproduction.ts';
-import { Problem } from '../../../src/index.ts';
-import { library } from '../../support/library.ts';
-import { oneIn } from '../../support/tiers.ts';
+import { nameCell } from '../../../../src/api/experiments/cells.ts';
+import type { ExperimentOptions } from '../../../../src/api/experiments/experimentOptions.ts';
+import { reproduceTheorem } from '../../../../src/api/experiments/reproduceTheorem.ts';
+import type { DataProblemOptions } from '../../../../src/api/problem/problem.ts';
+import { listCells } from '../../../../src/api/survey/rows.ts';
+import { BoundlabError } from '../../../../src/common/errors.ts';
+import { shortValue } from '../../../../src/engines/reproduce/experiment/judgment.ts';
+import type { Reproduction } from '../../../../src/engines/reproduce/result/reproduction.ts';
+import { Problem } from '../../../../src/index.ts';
+import { library } from '../../../support/library.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 type Values = Record<string, number | string>;
 type Parts = Partial<DataProblemOptions>;

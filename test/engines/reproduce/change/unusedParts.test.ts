@@ -1,8 +1,8 @@
 /** Tests that `reproduce` refuses a part of a problem that no curve uses. `cellSettings.slow.ts` covers all cells. */
 
 import { expect, it } from 'vitest';
-import type { DataProblemOptions } from '../../../src/api/problem/problem.ts';
-import { Problem, reproduce } from '../../../src/index.ts';
+import type { DataProblemOptions } from '../../../../src/api/problem/problem.ts';
+import { Problem, reproduce } from '../../../../src/index.ts';
 
 const features = Array.from({ length: 20 }, (_, i) => [1, 2, 3].map((j) => Math.sin(i * j * j + j) / j));
 const labels = features.map((_, i) => i % 2);

@@ -2,7 +2,7 @@
 
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
-import { loadTheorem, Problem, type ReproduceOptions, reproduce, run, theorem } from '../../../src/index.ts';
+import { loadTheorem, Problem, type ReproduceOptions, reproduce, run, theorem } from '../../../../src/index.ts';
 
 const NESTEROV = 'momentum/nesterov-strongly-convex';
 
