@@ -2,7 +2,9 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { main } from 'assemblyscript/asc';
+
+// The cast hides the package from TypeScript. It may not be installed, and its types would replace those of `console`.
+const { main } = await import('assemblyscript/asc' as string);
 
 const NUMERICS = fileURLToPath(new URL('../../src/numerics', import.meta.url));
 
@@ -10,20 +12,22 @@ const NUMERICS = fileURLToPath(new URL('../../src/numerics', import.meta.url));
 const OPTIONS = ['--optimizeLevel', '2', '--runtime', 'stub', '--enable', 'simd', '--noAssert', '--use', 'abort='];
 
 /** The compiler expects .ts files. They are stored as .as, so that the TypeScript tools ignore them. */
-function readFile(name) {
+function readFile(name: string): string | null {
   const path = join(NUMERICS, name.replace(/\.ts$/, '.as'));
   return existsSync(path) ? readFileSync(path, 'utf8') : null;
 }
 
-async function compile(folder, ...options) {
+async function compile(folder: string, ...options: string[]) {
   let binary: Uint8Array | undefined;
   const { error, stderr } = await main([`${folder}/index.ts`, '--outFile', 'binary', ...OPTIONS, ...options], {
     readFile,
-    writeFile: (_, bytes) => (binary = bytes),
+    writeFile: (_name: string, bytes: Uint8Array | string) => {
+      binary = bytes as Uint8Array;
+    },
   });
   if (error) throw new Error(stderr.toString());
   const source = `/** The WebAssembly module of ${folder} in base64. \`npm run build wasm\` writes this file. */
-export const ${basename(folder)}: string = '${Buffer.from(binary).toString('base64')}';
+export const ${basename(folder)}: string = '${binary!.toBase64()}';
 `;
   return { target: join(NUMERICS, `${folder}.wasm.ts`), source };
 }

@@ -1,8 +1,11 @@
 /** Parses the BibTeX file of the works that theorems cite. */
 import { readFileSync } from 'node:fs';
+import type { Work } from '../../src/model/definitions/reference.ts';
+
+type Fields = Record<string, string>;
 
 /** The fields that each type of entry needs besides its author, title and year. */
-const REQUIRED_FIELDS = {
+const REQUIRED_FIELDS: Readonly<Record<string, string[]>> = {
   article: ['journal'],
   book: ['publisher'],
   incollection: ['booktitle', 'publisher'],
@@ -19,8 +22,8 @@ const REQUIRED_FIELDS = {
  * @throws Error if a key is missing or repeated, an entry lacks a field that its type requires, or
  *   LaTeX would spoil its title
  */
-export function readBibliography(path) {
-  const works = {};
+export function readBibliography(path: string): Record<string, Work> {
+  const works: Record<string, Work> = {};
   const entries = readFileSync(path, 'utf8').split(/^(?=@)/m);
   for (const bibtex of entries.map((entry) => entry.trim())) {
     const [, kind, key] = /^@(\w+)\{([^,\s]+),/.exec(bibtex) ?? [];
@@ -29,7 +32,7 @@ export function readBibliography(path) {
     const fields = parseFields(bibtex);
     const required = REQUIRED_FIELDS[kind.toLowerCase()];
     if (!required) throw new Error(`${path}: the entry ${key} has the unknown type @${kind}.`);
-    const isMissing = (choices) => !choices.split(' or ').some((field) => fields[field]);
+    const isMissing = (choices: string) => !choices.split(' or ').some((field) => fields[field]);
     const missing = ['author', 'title', 'year', ...required].filter(isMissing);
     if (missing.length > 0) throw new Error(`${path}: the entry ${key} has no ${missing.join(' and no ')}.`);
     expectProtectedTitle(bibtex, `${path}: the title of ${key}`);
@@ -39,7 +42,7 @@ export function readBibliography(path) {
 }
 
 /** BibTeX's styles turn a capital outside of braces into lower case, and LaTeX stops at a ^ outside of a formula. */
-function expectProtectedTitle(bibtex, where) {
+function expectProtectedTitle(bibtex: string, where: string): void {
   const [, title = ''] = /\btitle = \{((?:[^{}]|\{(?:[^{}]|\{[^{}]*\})*\})*)\}/.exec(bibtex) ?? [];
   const [word] = /\w*[A-Z]\w*/.exec(title.replace(/\{[^{}]*\}|\\\w+/g, ' ').slice(1)) ?? [];
   if (word) throw new Error(`${where} would lose a capital. Write {${word}}.`);
@@ -48,8 +51,8 @@ function expectProtectedTitle(bibtex, where) {
 }
 
 /** Parses the fields of an entry. A value is a number, a quoted string, or text in braces, which may be nested. */
-function parseFields(bibtex) {
-  const fields = {};
+function parseFields(bibtex: string): Fields {
+  const fields: Fields = {};
   const start = /(\w+)\s*=\s*/g;
   start.lastIndex = bibtex.indexOf(',');
   for (let match = start.exec(bibtex); match; match = start.exec(bibtex)) {
@@ -69,7 +72,7 @@ function parseFields(bibtex) {
   return fields;
 }
 
-const ACCENTS = {
+const ACCENTS: Fields = {
   '"': '\u0308',
   "'": '\u0301',
   '`': '\u0300',
@@ -84,7 +87,7 @@ const ACCENTS = {
   '.': '\u0307',
   u: '\u0306',
 };
-const SPECIAL_CHARACTERS = {
+const SPECIAL_CHARACTERS: Fields = {
   l: 'ł',
   L: 'Ł',
   o: 'ø',
@@ -102,7 +105,7 @@ const SPECIAL_CHARACTERS = {
 };
 
 /** Converts TeX accents to Unicode, and removes braces and dollar signs. */
-function stripTex(value) {
+function stripTex(value: string): string {
   return value
     .trim()
     .replace(/^[{"]|[}"]$/g, '')
@@ -116,9 +119,9 @@ function stripTex(value) {
 }
 
 function toReference(
-  kind,
-  { author, title, year, journal, booktitle, publisher, school, eprint, doi, url, howpublished },
-) {
+  kind: string,
+  { author, title, year, journal, booktitle, publisher, school, eprint, doi, url, howpublished }: Fields,
+): Omit<Work, 'bibtex'> {
   const authors = author
     .split(' and ')
     .map((name) => (name.includes(',') ? name.split(',')[0].trim() : name.split(' ').at(-1)));

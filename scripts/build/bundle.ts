@@ -9,7 +9,7 @@ import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build } from 'esbuild';
+import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { recordPackages } from './bundledPackages.ts';
 import { listTheoremIds } from './definitionFiles.ts';
 import { listFiles, writeIfChanged } from './stamps.ts';
@@ -20,7 +20,9 @@ const { exports, dependencies, optionalDependencies, peerDependencies } = JSON.p
 );
 
 /** The public entry points: `boundlab/methods` is built from src/methods.ts. */
-const PUBLIC = Object.values(exports).flatMap((target) => (target.default ? basename(target.default, '.js') : []));
+const PUBLIC = Object.values<{ default?: string }>(exports).flatMap((target) =>
+  target.default ? basename(target.default, '.js') : [],
+);
 
 const entries = {
   ...Object.fromEntries(PUBLIC.map((name) => [name, `src/${name}.ts`])),
@@ -37,7 +39,7 @@ const entries = {
 };
 
 /** Runs esbuild and writes only the files that changed, because the program may be running. */
-async function bundle(name, options) {
+async function bundle(name: string, options: BuildOptions) {
   const result = await build({
     absWorkingDir: root,
     bundle: true,
@@ -76,7 +78,7 @@ const WITHOUT_ENGINE = [
  * Makes all other entry points depend on the entire engine, so that it is not split further. esbuild writes a chunk for
  * each set of entry points that share code, and Node needs a quarter of a second to resolve and link 200 chunks.
  */
-const keepEngineTogether = {
+const keepEngineTogether: Plugin = {
   name: 'engine',
   setup(plugin) {
     plugin.onResolve({ filter: /^\./, namespace: 'file' }, ({ kind, path, resolveDir }) => {
@@ -129,7 +131,7 @@ export default (modules) => createRequire(import.meta.url)('./theorems.cjs')(mod
 for (const [name, code] of Object.entries(HANDBOOK_LOADERS)) writeIfChanged(join(root, 'dist', 'handbook', name), code);
 
 /** Provides the table of the theorems' files from their bundle. This saves 0.15 s at each start. */
-const loadTheoremsLazily = {
+const loadTheoremsLazily: Plugin = {
   name: 'load-theorems-lazily',
   setup(plugin) {
     plugin.onLoad({ filter: /theorems.files\.generated\.ts$/ }, () => {
@@ -153,7 +155,7 @@ export const files = Object.fromEntries(${JSON.stringify(ids)}.map((id) => [id, 
  * Lets `boundlab/fast-check` import the user's copy of fast-check. The engine keeps its bundled copy, so that a seed
  * gives the same test cases in every installation.
  */
-const useInstalledFastCheck = {
+const useInstalledFastCheck: Plugin = {
   name: 'installed-fast-check',
   setup(plugin) {
     plugin.onResolve({ filter: /^fast-check$/ }, ({ path, importer }) =>
@@ -162,7 +164,7 @@ const useInstalledFastCheck = {
   },
 };
 
-const program = {
+const program: BuildOptions = {
   plugins: [keepEngineTogether, loadTheoremsLazily, useInstalledFastCheck],
   entryPoints: entries,
   outdir: 'dist',
@@ -215,7 +217,7 @@ writeFileSync(
 );
 
 /** The page has the citations already, and nothing in its worker reads them. */
-const withoutBibliography = {
+const withoutBibliography: Plugin = {
   name: 'without-bibliography',
   setup(plugin) {
     plugin.onLoad({ filter: /theorems.bibliography\.generated\.ts$/ }, () => ({

@@ -5,15 +5,15 @@ import { listFiles } from './stamps.ts';
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 
 /** Lists the modules in a folder and below it, relative to it. A folder named shared has no definitions. */
-export const modulesIn = (folder) =>
+export const modulesIn = (folder: string): string[] =>
   listFiles(ROOT, [folder])
     .map((file) => file.slice(folder.length + 1))
     .filter((file) => file.endsWith('.ts') && !file.includes('.generated.') && !file.split('/').includes('shared'))
     .sort();
 
-export const withoutExtension = (file) => file.slice(0, -'.ts'.length);
+export const withoutExtension = (file: string): string => file.slice(0, -'.ts'.length);
 
-const isInFolder = (file) => file.includes('/');
+const isInFolder = (file: string): boolean => file.includes('/');
 
 export const listTheoremIds = () => modulesIn('theorems').filter(isInFolder).map(withoutExtension);
 

@@ -12,10 +12,11 @@ import { listScenarioFiles, listTheoremIds, modulesIn, withoutExtension } from '
 import { writeIfChanged } from './stamps.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const writeLines = (path, lines) => writeIfChanged(join(root, path), `${lines.join('\n')}\n`);
-const specifier = (file) => `'./${file}'`;
+const writeLines = (path: string, lines: readonly string[]) =>
+  writeIfChanged(join(root, path), `${lines.join('\n')}\n`);
+const specifier = (file: string) => `'./${file}'`;
 
-function writeExports(path, files) {
+function writeExports(path: string, files: readonly string[]): void {
   writeLines(
     path,
     files.map((file) => `export * from ${specifier(file)};`),
@@ -23,7 +24,12 @@ function writeExports(path, files) {
 }
 
 /** Writes a table of modules. `entry` gets a file and the name of its import, and returns its line in the table. */
-function writeTable(path, files, declaration, entry) {
+function writeTable(
+  path: string,
+  files: readonly string[],
+  declaration: string,
+  entry: (file: string, module: string) => string,
+): void {
   writeLines(path, [
     ...files.map((file, i) => `import * as file${i} from ${specifier(file)};`),
     `${declaration} = {`,
@@ -32,7 +38,7 @@ function writeTable(path, files, declaration, entry) {
   ]);
 }
 
-const writeModules = (path, files) =>
+const writeModules = (path: string, files: readonly string[]) =>
   writeTable(path, files, 'export const files: Record<string, object>', (file, module) => `'${file}': ${module}`);
 
 const THEOREM_FILES = "const files: Record<string, () => import('boundlab/define').TheoremDefinition>";

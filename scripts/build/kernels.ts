@@ -6,20 +6,24 @@
  * the same order.
  */
 import { fileURLToPath } from 'node:url';
-import assembler from 'wabt';
 
 export const target = fileURLToPath(new URL('../../src/numerics/simd.wasm.ts', import.meta.url));
 
-const get = (name) => `(local.get $${name})`;
-const add = (a, b) => `(f64x2.add ${a} ${b})`;
-const mul = (a, b) => `(f64x2.mul ${a} ${b})`;
+const get = (name: string) => `(local.get $${name})`;
+const add = (a: string, b: string) => `(f64x2.add ${a} ${b})`;
+const mul = (a: string, b: string) => `(f64x2.mul ${a} ${b})`;
+
+interface Access {
+  load(pointer: string): string;
+  store(value: string): string;
+}
 
 /** Loads and stores two float64 values at a byte offset. `single` does the same for one value. */
-const pair = (at) => ({
+const pair = (at: number): Access => ({
   load: (name) => `(v128.load offset=${at} ${get(name)})`,
   store: (value) => `(v128.store offset=${at} ${get('x')} ${value})`,
 });
-const single = {
+const single: Access = {
   load: (name) => `(v128.load64_zero ${get(name)})`,
   store: (value) => `(v128.store64_lane 0 ${get('x')} ${value})`,
 };
@@ -29,11 +33,11 @@ const single = {
  *
  * @param body - `(access, i)` returns the code for the i-th pair of values in a block.
  */
-function vectorLoop(pointers, body) {
-  const block = (count) => `
+function vectorLoop(pointers: string[], body: (access: Access, i: number) => string): string {
+  const block = (count: number) => `
     ${Array.from({ length: count / 2 }, (_, i) => body(pair(16 * i), i)).join('\n')}
     ${pointers.map((name) => `(local.set $${name} (i32.add ${get(name)} (i32.const ${8 * count})))`).join('\n')}`;
-  const rest = (count) => `(if (i32.and ${get('n')} (i32.const ${count})) (then ${block(count)}))`;
+  const rest = (count: number) => `(if (i32.and ${get('n')} (i32.const ${count})) (then ${block(count)}))`;
   return `
   (if (i32.ge_u ${get('n')} (i32.const 8)) (then (loop $next
     ${block(8)}
@@ -44,7 +48,7 @@ function vectorLoop(pointers, body) {
 }
 
 /** Defines the kernel x_j = value(x_j, y_j) for j < n. A scalar `a` is broadcast to both lanes of the local `aa`. */
-const elementwise = (name, pointers, scalars, value) => `
+const elementwise = (name: string, pointers: string[], scalars: string[], value: (...entries: string[]) => string) => `
 (func $${name} (export "${name}") ${pointers.map((p) => `(param $${p} i32)`).join(' ')}
     ${scalars.map((s) => `(param $${s} f64)`).join(' ')} (param $n i32)
     ${scalars.map((s) => `(local $${s}${s} v128)`).join(' ')}
@@ -65,7 +69,7 @@ const dot = `
  * Defines a kernel that runs `body` for each row of an m x n matrix. $a points to the row, and $c to its entry of a
  * vector.
  */
-const eachRow = (name, body) => `
+const eachRow = (name: string, body: string) => `
 (func (export "${name}") (param $x i32) (param $a i32) (param $c i32) (param $m i32) (param $n i32)
   (if ${get('m')} (then (loop $next
     ${body}
@@ -108,9 +112,11 @@ const sampledSteps = `(module
     (local.set $indices (i32.add ${get('indices')} (i32.const 4)))
     (br_if $step (local.tee $count (i32.sub ${get('count')} (i32.const 1)))))))`;
 
+// The cast hides the package from TypeScript, since it may not be installed.
+const { default: assembler } = await import('wabt' as string);
 const wabt = await assembler();
 
-function declaration(name, wat) {
+function declaration(name: string, wat: string): string {
   const module = wabt.parseWat(`${name}.wat`, wat, { simd: true });
   const bytes = module.toBinary({}).buffer;
   module.destroy();

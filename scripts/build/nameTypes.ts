@@ -2,10 +2,11 @@
 import { fileURLToPath } from 'node:url';
 import { writeIfChanged } from './stamps.ts';
 
-const { builtins, library } = await import('../../dist/index.js');
+const built = new URL('../../dist/index.js', import.meta.url);
+const { builtins, library }: typeof import('../../src/index.ts') = await import(built.href);
 
-const namesOf = (kind) => builtins(kind).map(({ name }) => name);
-const union = (names) => names.map((name) => `  | '${name}'`).join('\n');
+const namesOf = (kind: string) => builtins(kind).map(({ name }) => name);
+const union = (names: readonly string[]) => names.map((name) => `  | '${name}'`).join('\n');
 
 // Formulas refer to a measure by its symbol.
 const measures = namesOf('measures');

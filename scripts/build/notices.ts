@@ -12,8 +12,8 @@ const MARKER = '<!-- The rest is generated: npm run update -- reference -->';
 const FENCE = '```';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
-const read = (...path) => readFileSync(join(root, ...path), 'utf8');
-const readManifest = (folder) => JSON.parse(read(folder, 'package.json'));
+const read = (...path: string[]) => readFileSync(join(root, ...path), 'utf8');
+const readManifest = (folder: string) => JSON.parse(read(folder, 'package.json'));
 
 /**
  * Returns the packages that are in no metafile: the prebuilt bundles in the wheel, and the runtime of the SDP solver.
@@ -24,22 +24,22 @@ function prebuiltPackages() {
 }
 
 /** Returns the license and notice files of a package. Without any, it uses the author and license of its manifest. */
-function readLicense(folder) {
+function readLicense(folder: string): string {
   const files = readdirSync(join(root, folder)).filter((name) => /^(licen[cs]e|copying|notice)/i.test(name));
   const texts = files.sort().map((name) => read(folder, name));
   if (texts.length > 0) return texts.join('\n');
   const { author, license } = readManifest(folder);
   if (license !== 'MIT' || !author) throw new Error(`${folder} has no license file`);
-  const [mitTerms] = /Permission is hereby granted.*/s.exec(read('LICENSE'));
+  const [mitTerms] = /Permission is hereby granted.*/s.exec(read('LICENSE'))!;
   return `There is no license file. The manifest declares the MIT License.\nAuthor: ${author.name ?? author}\n\n${mitTerms}`;
 }
 
-function formatSection(names, text) {
+function formatSection(names: Iterable<string>, text: string): string {
   const trimmed = text.replaceAll(/[ \t\r]+$/gm, '').trim();
   return `### ${[...names].join(', ')}\n\n${FENCE}text\n${trimmed}\n${FENCE}`;
 }
 
-const namesByLicense = new Map();
+const namesByLicense = new Map<string, Set<string>>();
 for (const folder of [...recordedPackages(), ...prebuiltPackages()].sort()) {
   const license = readLicense(folder);
   namesByLicense.getOrInsertComputed(license, () => new Set()).add(`\`${readManifest(folder).name}\``);

@@ -7,7 +7,7 @@ import { listFiles } from './stamps.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 const { exports } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
-const entries = Object.values(exports).flatMap(({ types }) => types ?? []);
+const entries = Object.values<{ types?: string }>(exports).flatMap(({ types }) => types ?? []);
 const command = ['node_modules/typescript-native/bin/tsc', '--ignoreConfig', '--listFilesOnly', '--module', 'nodenext'];
 const listed = execFileSync(process.execPath, [...command, ...entries], { cwd: root, encoding: 'utf8' });
 const reached = new Set(listed.split('\n').map((path) => resolve(root, path.trim())));

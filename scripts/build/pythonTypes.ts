@@ -2,7 +2,22 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const root = new URL('../../', import.meta.url);
-const readJson = (path) => JSON.parse(readFileSync(new URL(path, root), 'utf8'));
+const readJson = (path: string) => JSON.parse(readFileSync(new URL(path, root), 'utf8'));
+
+/** The part of JSON Schema that the generator writes. */
+interface Schema {
+  readonly $ref?: string;
+  readonly type?: string | string[];
+  readonly enum?: unknown[];
+  readonly const?: unknown;
+  readonly anyOf?: Schema[];
+  readonly items?: Schema;
+  readonly properties?: Schemas;
+  readonly additionalProperties?: Schema | boolean;
+  readonly required?: string[];
+  readonly description?: string;
+}
+type Schemas = Readonly<Record<string, Schema>>;
 
 /** The results that the package returns, by schema file. The definitions that they refer to are included. */
 const RESULTS = {
@@ -15,12 +30,12 @@ const RESULTS = {
   results: 'CurveSummary',
 };
 const RESERVED = new Set(['is', 'from', 'in', 'as', 'with', 'lambda', 'class']);
-const PRIMITIVES = { string: 'str', number: 'float', boolean: 'bool', null: 'None' };
+const PRIMITIVES: Readonly<Record<string, string>> = { string: 'str', number: 'float', boolean: 'bool', null: 'None' };
 
-const classes = new Map();
-const fieldNames = new Map();
+const classes = new Map<string, string>();
+const fieldNames = new Map<string, string>();
 
-function snakeCase(name) {
+function snakeCase(name: string): string {
   // A symbol such as L keeps its case.
   const snake = name
     .replace(/(?<=[a-z])[A-Z]|(?<=[A-Z])[A-Z](?=[a-z])/g, '_$&')
@@ -29,9 +44,9 @@ function snakeCase(name) {
 }
 
 /** Returns the Python type of a schema, and the class of the records in it, if there are any. */
-function typeOf(schema, definitions) {
+function typeOf(schema: Schema, definitions: Schemas): { type: string; record?: string } {
   if (schema.$ref) {
-    const name = schema.$ref.split('/').at(-1);
+    const name = schema.$ref.split('/').at(-1)!;
     const definition = definitions[name] ?? {};
     return definition.properties
       ? { type: defineClass(name, definitions), record: name }
@@ -51,18 +66,18 @@ function typeOf(schema, definitions) {
     const { type, record } = typeOf(schema.items ?? {}, definitions);
     return { type: `list[${type}]`, record };
   }
-  if (schema.type !== 'object') return { type: PRIMITIVES[schema.type] ?? 'Any' };
+  if (schema.type !== 'object') return { type: PRIMITIVES[String(schema.type)] ?? 'Any' };
   const { type, record } = typeOf(Object(schema.additionalProperties), definitions);
   return { type: `dict[str, ${record ? 'Any' : type}]` };
 }
 
-function defineClass(name, definitions) {
-  const { properties, required = [], description = name } = definitions[name];
+function defineClass(name: string, definitions: Schemas): string {
+  const { properties = {}, required = [], description = name } = definitions[name];
   const keys = Object.keys(properties).join();
   if ((fieldNames.get(name) ?? keys) !== keys) throw new Error(`Two different types are named ${name}. Rename one.`);
   if (fieldNames.has(name)) return name;
   fieldNames.set(name, keys);
-  const docstring = (text) => `    ${JSON.stringify(text)}`;
+  const docstring = (text: string) => `    ${JSON.stringify(text)}`;
   const fields = Object.entries(properties).map(([key, schema]) => ({ key, schema, ...typeOf(schema, definitions) }));
   const lines = fields.flatMap(({ key, schema, type }) => [
     `    ${snakeCase(key)}: ${type}${required.includes(key) || type.endsWith('None') ? '' : ' | None'}`,
@@ -78,7 +93,7 @@ function defineClass(name, definitions) {
 
 for (const [file, name] of Object.entries(RESULTS))
   defineClass(name, readJson(`dist/schemas/${file}.json`).definitions);
-const ids = readJson('dist/handbook.json').theorems.map(({ id }) => `        "${id}",`);
+const ids = readJson('dist/handbook.json').theorems.map(({ id }: { id: string }) => `        "${id}",`);
 
 writeFileSync(
   new URL('src/python/boundlab/_generated.py', root),

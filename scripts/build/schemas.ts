@@ -6,6 +6,7 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import {
+  type CompletedConfig,
   createFormatter,
   createParser,
   createProgram,
@@ -18,7 +19,7 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
 const path = join(root, 'dist', 'types', 'src', 'cli', 'outputs.d.ts');
 const folder = join(root, 'dist', 'schemas');
 
-const config = {
+const config: CompletedConfig = {
   ...DEFAULT_CONFIG,
   path,
   tsconfig: join(root, 'scripts', 'build', 'tsconfig.types.json'),
@@ -27,15 +28,17 @@ const config = {
   additionalProperties: true,
 };
 
+const nameOf = (node?: object): string => Object(node).name?.text ?? '';
+
 /**
  * No output contains a formula as IR. The generator still reads `Expr` where it is an unused default of a type
  * parameter, or a field next to one that an output selects, and it cannot describe that type.
  */
-const irParser = { supportsNode: (node) => node?.name?.text === 'Expr', createType: () => new UnknownType(false) };
+const irParser = { supportsNode: (node?: object) => nameOf(node) === 'Expr', createType: () => new UnknownType(false) };
 
 const program = createProgram(config);
 
-function createGenerator(options) {
+function createGenerator(options: CompletedConfig): SchemaGenerator {
   const parser = createParser(program, options, (parsers) => parsers.addNodeParser(irParser));
   return new SchemaGenerator(program, parser, createFormatter(options), options);
 }
@@ -45,13 +48,13 @@ const outputGenerator = createGenerator(config);
 const inputGenerator = createGenerator({ ...config, additionalProperties: false });
 
 /** The generator copies the links of docstrings, which only TypeScript's tools understand. */
-const withoutLinks = (text) => text.replace(/ *\{@link +(\S+?) *\}(?: +(?=[ ,.:;"]))?/g, ' `$1`');
+const withoutLinks = (text: string) => text.replace(/ *\{@link +(\S+?) *\}(?: +(?=[ ,.:;"]))?/g, ' `$1`');
 
 rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 // Given a name instead of a node, the generator would search all source files for each type.
-for (const node of program.getSourceFile(path).statements) {
-  const [, name, kind] = /^(\w+)(Json|Input)$/.exec(node.name?.text ?? '') ?? [];
+for (const node of program.getSourceFile(path)!.statements) {
+  const [, name, kind] = /^(\w+)(Json|Input)$/.exec(nameOf(node)) ?? [];
   if (!name) continue;
   const file = `${name.replace(/(?<=[a-z])[A-Z]/g, '-$&').toLowerCase()}.json`;
   const generator = kind === 'Input' ? inputGenerator : outputGenerator;

@@ -3,6 +3,7 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import type { HandbookIndex } from '../../src/api/list.ts';
 import { hashFiles, listFiles } from './stamps.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -17,14 +18,14 @@ function hashTheorems() {
 }
 
 /** Returns the index, or undefined if a theorem has changed since it was stored. */
-export function readStoredIndex() {
+export function readStoredIndex(): HandbookIndex | undefined {
   const { hashes, ...index } = JSON.parse(readFileSync(FILE, 'utf8'));
   return String(hashes) === String(hashTheorems()) ? index : undefined;
 }
 
 /** Writes one entry to a line, so that a diff shows which theorems have changed. */
-export function storeIndex(index) {
-  const lists = Object.entries({ hashes: hashTheorems(), ...index }).map(([name, entries]) => {
+export function storeIndex(index: HandbookIndex): void {
+  const lists = Object.entries<readonly unknown[]>({ hashes: hashTheorems(), ...index }).map(([name, entries]) => {
     const lines = entries.map((entry) => JSON.stringify(entry));
     return `"${name}": [\n${lines.join(',\n')}\n]`;
   });

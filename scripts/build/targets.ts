@@ -1,7 +1,7 @@
 /**
  * The targets of the build. A target is skipped if neither the sources nor its outputs have changed since it was built.
  */
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncOptions, spawnSync } from 'node:child_process';
 import { existsSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hashFiles, listFiles, stamp } from './stamps.ts';
@@ -15,8 +15,8 @@ const INDEX = 'dist/handbook.json';
 const NAMES = 'src/language/check/names.generated.ts';
 const TYPES = ['dist/types', 'dist/schemas', 'src/python/boundlab/_generated.py'];
 
-const isGenerated = (file) => file.includes('.generated.');
-const isOfLaterTarget = (file) => [INDEX, ...TYPES].some((path) => file.startsWith(path));
+const isGenerated = (file: string) => file.includes('.generated.');
+const isOfLaterTarget = (file: string) => [INDEX, ...TYPES].some((path) => file.startsWith(path));
 
 /** It overrides the options that a calling `npm pack --dry-run` or `npm install --global` passes on. */
 const INSTALL =
@@ -25,15 +25,21 @@ const INSTALL_TOOLS =
   'npm install --workspaces --include-workspace-root --no-save --ignore-scripts --no-audit --no-fund';
 
 /** Messages go to stderr, since the output of the command that follows the build may be JSON. */
-function run(command, args, options) {
+function run(command: string, args: readonly string[], options?: SpawnSyncOptions): void {
   const { status } = spawnSync(command, args, { cwd: ROOT, stdio: ['ignore', process.stderr, 'inherit'], ...options });
   if (status !== 0) process.exit(status ?? 1);
 }
 
-const runNode = (...args) => run(process.execPath, args);
+const runNode = (...args: string[]) => run(process.execPath, args);
 
-/** A target without `outputs` tests by itself whether it is current. */
-export const TARGETS = {
+interface Target {
+  readonly needs?: string;
+  /** A target without outputs tests by itself whether it is current. */
+  outputs?(): string[];
+  run(): unknown;
+}
+
+export const TARGETS: Readonly<Record<string, Target>> = {
   /** The packages of scripts/tools, which `npm ci` leaves out. */
   tools: {
     run() {
@@ -87,7 +93,7 @@ export const TARGETS = {
   },
 };
 
-const withPrerequisites = (name) => (name ? [...withPrerequisites(TARGETS[name].needs), name] : []);
+const withPrerequisites = (name?: string): string[] => (name ? [...withPrerequisites(TARGETS[name].needs), name] : []);
 
 function hashInputs() {
   const files = listFiles(ROOT, [...SOURCE_FOLDERS, ...CONFIGURATION]);
@@ -95,7 +101,7 @@ function hashInputs() {
   return hashFiles(ROOT, inputs);
 }
 
-export async function build(names) {
+export async function build(names: readonly string[]): Promise<void> {
   // `pip install` and `npm install FOLDER` may be the first commands in a clone.
   if (!existsSync(join(ROOT, 'node_modules/esbuild'))) run(INSTALL, [], { shell: true });
   const inputHash = hashInputs();

@@ -10,7 +10,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 
-const read = (name, headerBytes) => gunzipSync(readFileSync(join(process.argv[2], name))).subarray(headerBytes);
+const read = (name: string, headerBytes: number) =>
+  gunzipSync(readFileSync(join(process.argv[2], name))).subarray(headerBytes);
 const pixels = read('t10k-images-idx3-ubyte.gz', 16);
 const labels = read('t10k-labels-idx1-ubyte.gz', 8);
 

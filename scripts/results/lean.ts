@@ -9,14 +9,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { library } from '../../src/api/handbook.ts';
 import { checkWithLean, compilePrelude } from '../../src/api/node/lean.ts';
 import { leanFile } from '../../src/engines/proofs/lean/file.ts';
-import { exportClaim, isCurrent, provedClaims } from '../../src/engines/proofs/lean/records.ts';
+import { exportClaim, isCurrent, type LeanRecord, provedClaims } from '../../src/engines/proofs/lean/records.ts';
 
 const SAMPLE_SIZE = 3;
 const FLAGS = ['--all', '--changed', '--write'];
-const STATUSES = { checked: 'accepted', refused: 'rejected', 'not checked': 'unfinished' };
+const STATUSES = { checked: 'accepted', refused: 'rejected', 'not checked': 'unfinished' } as const;
 const PATH = new URL('../../scenarios/survey/results/lean.json', import.meta.url);
 
-function fail(problem) {
+function fail(problem: string): never {
   console.error(`npm run test:external -- lean: ${problem}`);
   process.exit(2);
 }
@@ -24,16 +24,18 @@ function fail(problem) {
 /** Returns the processor time of the finished child processes on Linux, and the wall-clock time elsewhere. */
 function clock() {
   if (process.platform !== 'linux') return performance.now() / 1000;
-  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1).split(' ');
+  const fields = readFileSync('/proc/self/stat', 'utf8').split(') ').at(-1)!.split(' ');
   return (Number(fields[13]) + Number(fields[14])) / 100;
 }
 
-function check({ id, claim, text, digest, reason }) {
+function check({ id, claim, text, digest, reason }: ReturnType<typeof exportClaim>): LeanRecord {
   if (!text) return { id, claim, status: 'not exported', reason };
   const prelude = compilePrelude({ onProgress: ({ message }) => console.error(message) });
-  if (prelude.why) fail(prelude.why);
+  if ('why' in prelude) fail(prelude.why);
   const started = clock();
-  const { status, why } = checkWithLean(leanFile(text));
+  const answer = checkWithLean(leanFile(text));
+  const { status } = answer;
+  const why = 'why' in answer ? answer.why : undefined;
   const seconds = Math.ceil(clock() - started);
   const explanation = status === 'not checked' ? `Lean was stopped after ${seconds} s of processor time` : why;
   return { id, claim, status: STATUSES[status], reason: explanation, seconds, digest };
@@ -46,8 +48,8 @@ const claims = provedClaims(library.theorems);
 const unknown = prefixes.find((prefix) => !claims.some(({ id }) => id.startsWith(prefix)));
 if (unknown) fail(`expected ${FLAGS.join(', ')} or the id of a theorem with a proof, got ${unknown}`);
 
-const label = ({ id, claim }) => `${id}${claim > 0 ? `, claim ${claim + 1}` : ''}`;
-const stored = JSON.parse(readFileSync(PATH, 'utf8'));
+const label = ({ id, claim }: Pick<LeanRecord, 'id' | 'claim'>) => `${id}${claim > 0 ? `, claim ${claim + 1}` : ''}`;
+const stored: LeanRecord[] = JSON.parse(readFileSync(PATH, 'utf8'));
 const records = new Map(stored.map((record) => [label(record), record]));
 
 function select() {
@@ -77,7 +79,8 @@ for (const { id, claim } of select()) {
   records.set(label(record), record);
   save();
 }
-const total = (status) => `${claims.filter((claim) => records.get(label(claim)).status === status).length} ${status}`;
+const total = (status: string) =>
+  `${claims.filter((claim) => records.get(label(claim))!.status === status).length} ${status}`;
 if ((all || changed) && prefixes.length === 0)
   console.log([...Object.values(STATUSES), 'not exported'].map(total).join(', '));
 process.exit(hasFailed ? 1 : 0);
