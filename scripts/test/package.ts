@@ -80,7 +80,7 @@ function installIn(cwd: string, line: string): SpawnSyncReturns<string> {
   // npm keeps the locked versions of the packages that it needs, and drops the others.
   cpSync(join(root, 'package-lock.json'), join(cwd, 'package-lock.json'));
   const pin = (_: string, name: string): string => `${name}@${locked[`node_modules/${name}`].version}`;
-  return shell(line.replace(/([\w-]+)@\d+/g, pin), { cwd, timeout: INSTALL_TIMEOUT });
+  return shell(line.replace(/\b(fast-check|tsx|vitest)(?:@\d+)?/g, pin), { cwd, timeout: INSTALL_TIMEOUT });
 }
 
 step('packed', () => {
@@ -164,7 +164,7 @@ const [, solverTest] = /```ts nesterov\.test\.ts\n([\s\S]*?)```/.exec(workflow)!
 
 step('used by the first test of the guide', () => {
   const cwd = makeFolder('optimizer');
-  const [, installation] = /```sh\n(.*)\n```/.exec(workflow)!;
+  const [installation] = /^npm install .*/m.exec(page('how-to/install.md'))!;
   const [, correct, wrong] = /replace `(.*?)` by `(.*?)`/.exec(workflow)!;
   cpSync(join(folder, 'boundlab.tgz'), join(cwd, 'boundlab-0.tgz'));
   installIn(cwd, `npm init -y && ${installation}`);

@@ -12,5 +12,5 @@ if [ -z "${BOUNDLAB_PYTHON:-}" ]; then
 fi
 export PYTHONPATH="$PWD/src/python"
 npx vitest run --config test/engines/external/real.config.ts
-"$BOUNDLAB_PYTHON" -m pytest -q -p no:cacheprovider test/python/test_torch.py test/python/test_iterates.py test/python/test_references.py
+"$BOUNDLAB_PYTHON" -m pytest -q -rfEs -p no:cacheprovider test/python/test_torch.py test/python/test_iterates.py test/python/test_references.py
 node scripts/test/notebooks.ts --folder notebooks/python/pytorch --python "$BOUNDLAB_PYTHON"

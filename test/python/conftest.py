@@ -15,9 +15,9 @@ def pytest_configure(config):
     config.addinivalue_line("markers", "release: a slow test that the gate leaves to the release suite")
 
 
-def pytest_runtest_setup(item):
-    if item.get_closest_marker("release") and not os.environ.get("BOUNDLAB_RELEASE"):
-        pytest.skip("left to the release suite")
+def pytest_collection_modifyitems(items):
+    if not os.environ.get("BOUNDLAB_RELEASE"):
+        items[:] = [item for item in items if not item.get_closest_marker("release")]
 
 
 @pytest.fixture(scope="session")

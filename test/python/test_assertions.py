@@ -89,7 +89,9 @@ def test_meets_bound_passes_descent_and_fails_ascent(id):
 
 
 @pytest.mark.parametrize("has_start", [True, pytest.param(False, marks=pytest.mark.release)])
-@pytest.mark.parametrize("form", ["list", "array", "generator"])
+@pytest.mark.parametrize(
+    "form", ["generator", *(pytest.param(form, marks=pytest.mark.release) for form in ["list", "array"])]
+)
 def test_meets_bound_numbers_the_iterates_in_every_form(form, has_start):
     def iterates(gradient, x, steps, p):
         if has_start:
@@ -130,6 +132,7 @@ def test_meets_bound_tests_a_function_at_every_iterate():
         bl.assert_meets_bound(in_place, lambda mu: mu, **setting)
 
 
+@pytest.mark.release
 def test_meets_bound_gives_a_function_its_parameters():
     def solver(gradient, x, steps, p):
         return [x := x - p.lambda_ * gradient(x) for _ in range(steps)]

@@ -82,15 +82,19 @@ def mean_gaps(method, values, steps, workers=1, split=None):
     return np.array([loss(next(iterates).mean(1)).mean() for _ in range(steps)]) - minimum()
 
 
+def in_release(*values):
+    return pytest.param(*values, marks=pytest.mark.release)
+
+
 @pytest.mark.parametrize(
     ("cell", "method", "values", "layout"),
     [
         ("heavy-ball:pl", momentum, {"alpha": 0.02, "beta": 0.5}, {}),
-        ("smoothout:pl", smoothout, {"eta": 0.03, "a": 0.01}, {}),
-        ("easgd:pl", easgd, {"eta": 0.03, "alpha": 0.1, "beta": 0.4}, {"workers": 4}),
-        ("local-sgd:pl", local_sgd, {"eta": 0.1, "H": 16}, {"workers": 5}),
+        in_release("smoothout:pl", smoothout, {"eta": 0.03, "a": 0.01}, {}),
+        in_release("easgd:pl", easgd, {"eta": 0.03, "alpha": 0.1, "beta": 0.4}, {"workers": 4}),
+        in_release("local-sgd:pl", local_sgd, {"eta": 0.1, "H": 16}, {"workers": 5}),
         ("local-sgd:pl", local_sgd, {"eta": 0.1, "H": 16}, {"workers": 5, "split": "label"}),
-        ("d-psgd:pl", ring_sgd, {"eta": 0.05}, {"workers": 5, "split": "label"}),
+        in_release("d-psgd:pl", ring_sgd, {"eta": 0.05}, {"workers": 5, "split": "label"}),
     ],
 )
 def test_rate_and_floor_agree_with_numpy(cell, method, values, layout):

@@ -1,7 +1,7 @@
 /** The costly cases of changeCell.slow.ts. */
 import { describe, expect, it } from 'vitest';
-import { loadTheorem, reproduce } from '../../../src/index.ts';
-import type { Results } from '../../../src/integrations/results.ts';
+import { loadTheorem, reproduce } from '../../../../src/index.ts';
+import type { Results } from '../../../../src/integrations/results.ts';
 
 const valuesOf = ({ rows }: Results, role = 'method') =>
   rows.filter((row) => row.role === role).map(({ value }) => value);
