@@ -85,59 +85,61 @@ function changedParts(part: Part, abbreviations: Abbreviations): Part[] {
 const inDepth = [...oneIn(30, Object.keys(library.theorems)), ...userForms];
 
 describe.each(allNames)('%s', (name) => {
-  it.runIf(inDepth.includes(name))('shows every number and symbol of each part', () => {
-    const theorem = theoremNamed(name);
-    const tested = new Set<string>();
-    const lost = allClaims(theorem).flatMap((claim) => {
-      // `asComputed.slow.ts` covers the terms that a parameter of 0 or 1 switches off.
-      const parts = withoutIdleTerms(theorem.parts(claim));
-      const shown = (some: readonly Part[]): string =>
-        typesetTexts({ ...theorem, parts: () => some }, claim).join('\n');
-      const original = shown(parts);
-      const abbreviations = new Abbreviations(theorem, parts, new Symbols(theorem, parts));
-      // The parameter `interval` of a flow is called tau, so its setting says nothing.
-      const fresh = parts.filter(({ text }) => !tested.has(text) && text !== 'interval = tau');
-      for (const { text } of parts) tested.add(text);
-      return fresh.flatMap((part) =>
-        changedParts(part, abbreviations).some(
-          (changed) => shown(parts.with(parts.indexOf(part), changed)) === original,
-        )
-          ? part.text
-          : [],
-      );
+  if (inDepth.includes(name))
+    it('shows every number and symbol of each part', () => {
+      const theorem = theoremNamed(name);
+      const tested = new Set<string>();
+      const lost = allClaims(theorem).flatMap((claim) => {
+        // `asComputed.slow.ts` covers the terms that a parameter of 0 or 1 switches off.
+        const parts = withoutIdleTerms(theorem.parts(claim));
+        const shown = (some: readonly Part[]): string =>
+          typesetTexts({ ...theorem, parts: () => some }, claim).join('\n');
+        const original = shown(parts);
+        const abbreviations = new Abbreviations(theorem, parts, new Symbols(theorem, parts));
+        // The parameter `interval` of a flow is called tau, so its setting says nothing.
+        const fresh = parts.filter(({ text }) => !tested.has(text) && text !== 'interval = tau');
+        for (const { text } of parts) tested.add(text);
+        return fresh.flatMap((part) =>
+          changedParts(part, abbreviations).some(
+            (changed) => shown(parts.with(parts.indexOf(part), changed)) === original,
+          )
+            ? part.text
+            : [],
+        );
+      });
+      expect(lost).toEqual([]);
     });
-    expect(lost).toEqual([]);
-  });
 
-  it.runIf(inDepth.includes(name))('has the whole typeset theorem on the page, in a notebook and in the copy', () => {
-    const theorem = theoremNamed(name);
-    const stated = { theorem, library };
-    for (const claim of allClaims(theorem)) {
-      const typeset = typesetTheorem(stated, claim);
-      const { opening, rule, premise, terms, closing, where, remarks, limits } = typeset;
-      const texts = [
-        textOf(opening),
-        textOf(premise),
-        closing,
-        remarks,
-        limits,
-        ...where.map(({ description }) => description),
-      ];
-      const formulas = [
-        ...texts.flatMap((text) => text.split('$').filter((_, i) => i % 2 === 1)),
-        ...rule,
-        ...where.map(({ latex }) => latex),
-      ];
-      const page = JSON.stringify(statementEntry(typeset));
-      const onPage = (math: string): boolean => page.includes(JSON.stringify(math).slice(1, -1));
-      expect(formulas.filter((latex) => !onPage(mathml(latex)))).toEqual([]);
-      expect(terms.filter(({ latex }) => !onPage(mathml(latex, { display: true })))).toEqual([]);
-      const all = [...formulas, ...terms.map(({ latex }) => latex.replace(/^\{\} /, ''))];
-      const plainWords = texts.flatMap((text) => text.replace(/\$[^$]*\$/g, ' ').match(/[a-z]{4,}/g) ?? []);
-      for (const display of [statementMarkdown(stated, { claim }), theoremLatex(stated, claim)])
-        expect([...all, ...plainWords].filter((piece) => !display.includes(piece))).toEqual([]);
-    }
-  });
+  if (inDepth.includes(name))
+    it('has the whole typeset theorem on the page, in a notebook and in the copy', () => {
+      const theorem = theoremNamed(name);
+      const stated = { theorem, library };
+      for (const claim of allClaims(theorem)) {
+        const typeset = typesetTheorem(stated, claim);
+        const { opening, rule, premise, terms, closing, where, remarks, limits } = typeset;
+        const texts = [
+          textOf(opening),
+          textOf(premise),
+          closing,
+          remarks,
+          limits,
+          ...where.map(({ description }) => description),
+        ];
+        const formulas = [
+          ...texts.flatMap((text) => text.split('$').filter((_, i) => i % 2 === 1)),
+          ...rule,
+          ...where.map(({ latex }) => latex),
+        ];
+        const page = JSON.stringify(statementEntry(typeset));
+        const onPage = (math: string): boolean => page.includes(JSON.stringify(math).slice(1, -1));
+        expect(formulas.filter((latex) => !onPage(mathml(latex)))).toEqual([]);
+        expect(terms.filter(({ latex }) => !onPage(mathml(latex, { display: true })))).toEqual([]);
+        const all = [...formulas, ...terms.map(({ latex }) => latex.replace(/^\{\} /, ''))];
+        const plainWords = texts.flatMap((text) => text.replace(/\$[^$]*\$/g, ' ').match(/[a-z]{4,}/g) ?? []);
+        for (const display of [statementMarkdown(stated, { claim }), theoremLatex(stated, claim)])
+          expect([...all, ...plainWords].filter((piece) => !display.includes(piece))).toEqual([]);
+      }
+    });
 
   it('introduces each symbol, and gives it one meaning', () => {
     const theorem = theoremNamed(name);
