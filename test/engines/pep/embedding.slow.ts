@@ -12,7 +12,7 @@ import { byTier, oneIn, SEED } from '../../support/tiers.ts';
 import { combination } from './combinations.ts';
 
 /** A multiplier for the number of runs, and the seed. */
-const TIMES = byTier({ gate: 1, robustness: 30 });
+const TIMES = byTier({ gate: 1, release: 30 });
 
 /** Describes the infeasible runs among the first ones at a horizon. */
 function infeasibleRuns(
@@ -44,7 +44,7 @@ const reached = new Map<string, number>();
 const families = [...new Set(posable.map(({ underTest }) => familyOf(underTest.id)))];
 
 describe('every simulated run is feasible for the PEP', () => {
-  it.each(oneIn(3, families))('for the theorems in %s/, in any units', { timeout: 3e6 }, (family) => {
+  it.each(families)('for the theorems in %s/, in any units', { timeout: 3e6 }, (family) => {
     const claims = posable.filter(({ underTest }) => familyOf(underTest.id) === family);
     const all = claims.flatMap(({ underTest, claim }) =>
       [1, 2].map((horizon) => infeasibleRuns(underTest, claim, horizon, 2 * TIMES)),
