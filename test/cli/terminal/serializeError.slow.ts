@@ -39,7 +39,7 @@ it('prints the stack trace of an internal error with BOUNDLAB_DEBUG=1', () => {
 });
 
 it('keeps the report of an uncaught library error short', () => {
-  const script = `import { theorem } from '${new URL('../../dist/index.js', import.meta.url)}'; theorem({ claim: 'gap <=' });`;
+  const script = `import { theorem } from '${new URL('../../../dist/index.js', import.meta.url)}'; theorem({ claim: 'gap <=' });`;
   const { stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
   expect(stderr).toContain('FormulaError');
   expect(stderr.length).toBeLessThan(4000);

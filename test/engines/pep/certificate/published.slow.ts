@@ -13,7 +13,7 @@ const CLOSE = 1e-6;
 const GAP = 1e-8;
 const ACCURACY = 1e-7;
 
-describe.each(oneIn(3, CASES))('$name', ({ underTest, claim, horizons, symbols, exact }) => {
+describe.each(oneIn(3, CASES, ({ name }) => name))('$name', ({ underTest, claim, horizons, symbols, exact }) => {
   it.each(oneIn(2, horizons))('has a closed bracket around the published worst case at N = %i', (horizon) => {
     const { worst, pep, solution } = answer(underTest, { horizon, symbols, claim });
     const expected = exact?.(horizon) ?? worst.bound;
