@@ -6,6 +6,7 @@ import { check, loadTheorem, Problem, reproduce, run, type Solver } from '../../
 import { saveCsv, saveSvg, show, showTable } from '../../src/notebook.ts';
 import type { Figure } from '../../src/output/plots/figure.ts';
 import { PLOTLY_CONFIG } from '../../src/output/plots/plotlyConfig.ts';
+import { oneIn } from '../support/tiers.ts';
 
 const figure: Figure = {
   data: [{ type: 'scatter', mode: 'lines', name: 'measured', x: [1, 2], y: [3, 4] }],
@@ -97,10 +98,12 @@ describe('show with a theorem or a result', () => {
     expect(markdownOf(reproduce(gd.withMethod('x+ = x - 0.9*eta*∇f(x)')))).toMatch(/violated.*Counterexample at k/s);
   });
 
-  it.each([
-    ['no iterates', withoutIterates],
-    ['NaN', withNaN],
-  ])('says so if a solver returns %s', (fault, solver) => {
+  it.each(
+    oneIn(2, [
+      ['no iterates', withoutIterates],
+      ['NaN', withNaN],
+    ]),
+  )('says so if a solver returns %s', (fault, solver) => {
     const mine = gd.withMethod(solver);
     for (const result of [check(mine, { quick: true }), reproduce(mine), run(mine, { on, steps: 50 })]) {
       expect(result.passed).toBe(false);

@@ -27,7 +27,7 @@ it.each([{ status: 'no bound' }, { tunedStep: 0.01 }, { tunedStep: 1000 }])(
 // iterates are not compared.
 const cases = METHODS.map((entry, i) => [entry[0], entry, i % 6] as const);
 
-it.each(oneIn(4, cases, ([name]) => name))('recomputes one case of %s', (name, entry, index) => {
+it.each(oneIn(12, cases, ([name]) => name))('recomputes one case of %s', (name, entry, index) => {
   const row = stored.filter(({ method }) => method === name)[index];
   const { measured, loss, ...planned } = measureMethod(entry, row.data, row.seed, []);
   expect(row, UPDATE).toMatchObject(row.step ? { ...planned, measured, loss } : planned);

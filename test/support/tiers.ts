@@ -18,7 +18,9 @@ export const byTier = <T>({ gate, robustness }: { gate: T; robustness: T }): T =
 export function sample<T>(n: number, cases: readonly T[], nameOf: (item: T) => string = JSON.stringify): readonly T[] {
   const remainders = cases.map((item) => Math.abs(hash(SEED, nameOf(item))) % n);
   const least = Math.min(...remainders);
-  return cases.filter((_, i) => remainders[i] === least);
+  const chosen = cases.filter((_, i) => remainders[i] === least);
+  // Chance could take most of a short list.
+  return cases.length < 2 * n ? chosen.slice(0, 1) : chosen;
 }
 
 /** A sample in the gate, and all cases in the other suites. */

@@ -51,7 +51,7 @@ it('uses a tight instance only for the horizon that it was built for', () => {
 
 const withClaims = Object.keys(library.theorems).filter((id) => library.theorems[id].claims.length > 0);
 
-it.each(oneIn(12, withClaims))('has a default for %s on which a claim applies', (id) => {
+it.each(oneIn(36, withClaims))('has a default for %s on which a claim applies', (id) => {
   const { rows, outside } = simulateTestCase(id, { runs: 2 });
   expect(outside).toBeUndefined();
   expect(rows.some(({ claims }) => claims.some((sides) => sides !== null))).toBe(true);

@@ -3,7 +3,17 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { check, reproduce, type Solver, theorem } from '../../../src/index.ts';
 import '../../../src/vitest.ts';
 import { CONVEX, descent, stopping } from '../../support/solvers.ts';
-import { linear, NOISE, onGap, quick, STRONG, type Symbols, tight } from './solverVerdictsFixtures.ts';
+import {
+  linear,
+  NOISE,
+  onGap,
+  onWell,
+  quadratic,
+  quick,
+  STRONG,
+  type Symbols,
+  tight,
+} from './solverVerdictsFixtures.ts';
 
 describe('a stop', () => {
   it('is named if it leaves no rate', () => {
@@ -52,5 +62,16 @@ describe('the search', () => {
 
   it('passes a ratio that approaches its limit', () => {
     expect(check(onGap(descent(), ({ L, D, k }) => (L * D ** 2) / (2 * k))).verdict).toBe('holds');
+  });
+});
+
+describe('a stop', () => {
+  it('ends the curve of a rate, whose factor is that of the slowest coordinate', () => {
+    const [curve] = reproduce(onGap(stopping(1e-6), linear, STRONG), { on: quadratic }).curves;
+    expect(curve.fitted! / (2 * Math.log(0.99))).toBeCloseTo(1, 1);
+  });
+
+  it('is counted where it excuses an excess, which begins at k = 57', () => {
+    expect(onWell(stopping(1e-6)).uncompared).toEqual([expect.stringMatching(/excuses .* from k = 57 on.* 1\.79/)]);
   });
 });

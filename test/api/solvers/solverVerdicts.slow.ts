@@ -1,62 +1,30 @@
 /** Solvers and bound functions as programmers write them. */
 import { describe, expect, it } from 'vitest';
-import {
-  check,
-  explainVerdict,
-  loadTheorem,
-  Problem,
-  reproduce,
-  run,
-  type Solver,
-  theorem,
-} from '../../../src/index.ts';
+import { check, explainVerdict, loadTheorem, Problem, run, type Solver, theorem } from '../../../src/index.ts';
 import '../../../src/vitest.ts';
 import { beforeStep, descent, minus, nesterov, stopping } from '../../support/solvers.ts';
-import { linear, NOISE, onGap, quick, STRONG, type Symbols, tight } from './solverVerdictsFixtures.ts';
-
-const CURVATURES = [4, 1, 0.04];
-const gradientOf = (x: ArrayLike<number>) => CURVATURES.map((c, j) => c * x[j]);
-const lossOf = (x: ArrayLike<number>) => CURVATURES.reduce((sum, c, j) => sum + (c * x[j] ** 2) / 2, 0);
-const constants = { L: 4, mu: 0.04 };
-const quadratic = Problem.fromFunction((x) => [lossOf(x), gradientOf(x)], {
-  start: [1, 1, 1],
-  minimizer: [0, 0, 0],
-  assumes: ['strongly-convex(mu)', 'smooth(L)'],
+import {
   constants,
-});
-
-/** From 7, gradient descent ends in a local minimum with the gap 1.79. */
-const well = Problem.fromFunction(([x]) => [x ** 2 / 20 + 1 - Math.cos(x), [x / 10 + Math.sin(x)]], {
-  start: [7],
-  minimizer: [0],
-  assumes: ['smooth(L)'],
-  constants: { L: 1.1 },
-});
+  gradientOf,
+  lossOf,
+  NOISE,
+  onGap,
+  onWell,
+  quadratic,
+  quick,
+  type Symbols,
+  tight,
+} from './solverVerdictsFixtures.ts';
 
 describe('a stop', () => {
-  it('ends the curve of a rate, whose factor is that of the slowest coordinate', () => {
-    const [curve] = reproduce(onGap(stopping(1e-6), linear, STRONG), { on: quadratic }).curves;
-    expect(curve.fitted! / (2 * Math.log(0.99))).toBeCloseTo(1, 1);
-  });
-
   it('ends the curve of a run, with a note', () => {
     const { rows, curves } = run(stopping(1e-6), { on: quadratic, steps: 100_000 });
     expect(rows.at(-1)!.iterations).toBeLessThan(2000);
     expect(curves[0].note).toContain('the solver stops');
   });
 
-  const onWell = (solver: Solver) =>
-    check(
-      onGap(solver, ({ L, D, k }) => (2 * L * D ** 2) / (k + 4), ['smooth(L)', 'minimizer']),
-      { scenarios: { well } },
-    );
-
   it('is not assumed of a solver that converges to a local minimum', () => {
     expect(onWell(descent()).verdict).toBe('violated');
-  });
-
-  it('is counted where it excuses an excess, which begins at k = 57', () => {
-    expect(onWell(stopping(1e-6)).uncompared).toEqual([expect.stringMatching(/excuses .* from k = 57 on.* 1\.79/)]);
   });
 });
 

@@ -1,6 +1,7 @@
 /** The costly cases of analyze.slow.ts. */
 import { describe, expect, it } from 'vitest';
 import type { AnalysisResult } from '../../../src/api/analyze.ts';
+import type { Reproduction } from '../../../src/engines/reproduce/result/reproduction.ts';
 import { expectWithinGuarantees, json } from './analyzeFixtures.ts';
 
 describe('boundlab analyze', () => {
@@ -16,5 +17,27 @@ describe('boundlab analyze', () => {
     for (const id of ['gd/convex-last-iterate-exact', 'distributed/minibatch-sgd-nonconvex'])
       expect(result.theorems).not.toContain(id);
     expectWithinGuarantees(result);
+  });
+});
+
+describe('boundlab analyze', () => {
+  it.each(['squared', 'huber --huber-threshold 300'])(
+    'keeps the runs within their bounds for --loss %s',
+    async (loss) => {
+      const result = await json<AnalysisResult>(
+        `analyze test/engines/data/penguins.csv --standardize --target 100 --loss ${loss}`,
+      );
+      expect(result.methods).toHaveLength(4);
+      expectWithinGuarantees(result);
+    },
+  );
+});
+
+describe('boundlab reproduce --data', () => {
+  it('samples the rows of the file', async () => {
+    const line = 'reproduce sgd/nonconvex-fixed-step --data test/engines/data/small.libsvm --loss logistic';
+    const { noise, constants } = await json<Reproduction>(line);
+    expect(noise).toMatch(/^mini-batches of 1, variance/);
+    expect(constants.L).toBeCloseTo(1.15556, 5);
   });
 });

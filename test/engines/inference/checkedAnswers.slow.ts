@@ -33,10 +33,13 @@ function answered(question: TheoremJson, answers: readonly AskResult[]): Theorem
 }
 
 it.each(
-  [...ofPage, ...oneIn(6, ofBenchmarks)].map((question) => ({
-    ...question,
-    method: [question.method].flat().join('; '),
-  })),
+  oneIn(
+    4,
+    [...ofPage, ...oneIn(6, ofBenchmarks)].map((question) => ({
+      ...question,
+      method: [question.method].flat().join('; '),
+    })),
+  ),
 )('passes the answer to $claim for $method', (question) => {
   const answers = ask(theoremFromJson(question), { proof: false });
   const { result, symbols = {}, sums = {} } = answers.at(-1)!;

@@ -27,7 +27,7 @@ describe.each(['statements.json', 'constructs.json'])('%s', (file) => {
     else expect(roundTripChanges(theoremFromJson(statement))).toEqual([]);
   });
 
-  it.each(oneIn(12, accepted, ({ topic }) => topic))(
+  it.each(oneIn(48, accepted, ({ topic }) => topic))(
     'finds that $topic $verdict',
     ({ topic: _, verdict, falseVariant, ...spec }) => {
       expect(verdict === 'holds' ? verdictWithoutSearch(theoremFromJson(spec)) : verdictOf(spec)).toBe(verdict);

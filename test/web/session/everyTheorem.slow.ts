@@ -15,7 +15,7 @@ const rare = (id: string): boolean => library.theorems[id].claims.some(({ quanti
 const BRIEF = { isBrief: true };
 
 const withSome = Object.keys(library.theorems).filter((id) => library.theorems[id].ablations.length > 0);
-it.each(oneIn(3, withSome))('names what each counterexample of %s drops, and shows its bound broken', (id) => {
+it.each(oneIn(9, withSome))('names what each counterexample of %s drops, and shows its bound broken', (id) => {
   const testCases = new TestCaseChoices(theoremUnderTest(id, library.theorems[id], library)).list(true);
   for (const { key, description } of testCases.filter((testCase) => groupOf(testCase) === 'drops')) {
     // A few runs suffice for most counterexamples. The page uses a hundred.

@@ -3,6 +3,7 @@
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { loadTheorem, Problem, type ReproduceOptions, reproduce, run, theorem } from '../../../../src/index.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const NESTEROV = 'momentum/nesterov-strongly-convex';
 
@@ -59,7 +60,7 @@ it('states the assumptions, the claim and both rates', () => {
   });
 });
 
-it.each(['distributed/local-sgd-identical-nonconvex', 'decentralized/d-psgd'])(
+it.each(oneIn(2, ['distributed/local-sgd-identical-nonconvex', 'decentralized/d-psgd']))(
   'leaves the axis nT of %s if the workers are set',
   (id) => expect(rateOf(id, { set: { workers: 4 } }).variable).toBe('T'),
 );

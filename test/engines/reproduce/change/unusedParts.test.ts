@@ -1,4 +1,6 @@
-/** Tests that `reproduce` refuses a part of a problem that no curve uses. `cellSettings.slow.ts` covers all cells. */
+/**
+ * Tests that `reproduce` refuses a part of a problem that no curve uses. `cellSettings.release.ts` covers all cells.
+ */
 
 import { expect, it } from 'vitest';
 import type { DataProblemOptions } from '../../../../src/api/problem/problem.ts';

@@ -4,6 +4,7 @@ import type { ScalarFunction } from '../../../../src/language/ir/primitives.ts';
 import { check } from '../../../support/checkByTests.ts';
 import { library } from '../../../support/library.ts';
 import { stated, type TestText } from '../../../support/stated.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 /** For u in (0, 1e-100), each formula exceeds u/10. */
 const DIFFERENCES: Readonly<Record<ScalarFunction, string>> = {
@@ -39,7 +40,7 @@ describe.each([
 ])('$arithmetic arithmetic', ({ arithmetic, where }) => {
   const about = (claim: string) => ({ parameters: { s: '[600, 700]' }, where, claim }) as TestText;
 
-  it.each([...Object.values(DIFFERENCES), ...OF_OPERATORS])('does not refute %s >= u/10', (difference) => {
+  it.each(oneIn(2, [...Object.values(DIFFERENCES), ...OF_OPERATORS]))('does not refute %s >= u/10', (difference) => {
     expect(checkText(about(`${difference} >= u/10`)).verdict).not.toBe('violated');
   });
 

@@ -1,9 +1,10 @@
 /** The costly cases of freeForm.slow.ts. */
 import { describe, expect, it } from 'vitest';
+import { check, replay } from '../../../../src/index.ts';
 import { requirement } from '../../../../src/model/problems/assumption.ts';
 import { conditionsOnLine } from '../../../../src/model/simulation/freeForm/conditions.ts';
 import { library } from '../../../support/library.ts';
-import { DESCENT, search } from './freeFormFixtures.ts';
+import { DESCENT, search, sharp } from './freeFormFixtures.ts';
 
 describe('a class without a hard scenario', () => {
   const hoelder = (constant: number) => ({
@@ -61,5 +62,14 @@ describe('an assumption, restated as a claim,', () => {
     );
     expect(violation).toBeUndefined();
     if (!WITHOUT_PROBLEMS.includes(name)) expect(evaluations).toBeGreaterThan(50);
+  });
+});
+
+describe('a class without a hard scenario', () => {
+  it('has a counterexample that replays, although no scenario fits', () => {
+    const subject = sharp(0.7);
+    const { verdict, counterexample } = check(subject);
+    expect(verdict).toBe('violated');
+    expect(replay(subject, counterexample!).verdict).toBe('violated');
   });
 });

@@ -1,12 +1,12 @@
 /** Tests the search on free-form problems, whose constants are fitted to each instance and then verified. */
 import { describe, expect, it } from 'vitest';
-import { check, replay } from '../../../../src/index.ts';
+import { check } from '../../../../src/index.ts';
 import { AS_GIVEN, drawTestCase } from '../../../../src/model/simulation/cases/generateTestCase.ts';
 import { freeFormCombinations } from '../../../../src/model/simulation/freeForm/combinations.ts';
 import { verifyConstants } from '../../../../src/model/simulation/freeForm/verifyConstants.ts';
 import { buildSetup } from '../../../../src/model/simulation/setup/buildSetup.ts';
 import { stated } from '../../../support/stated.ts';
-import { DESCENT, search } from './freeFormFixtures.ts';
+import { DESCENT, search, sharp } from './freeFormFixtures.ts';
 
 const SGD = { method: 'x+ = x - eta*g(x)', where: ['eta > 0'] };
 
@@ -20,21 +20,6 @@ describe('a class without a hard scenario', () => {
     const assumes = ['smooth(L)', '<∇f(x), x - x*> >= mu*|x - x*|^2'];
     const claim = 'f(x+) - f* <= (1 - mu/L)*(f(x) - f*)';
     expect(search({ method: 'x+ = x - ∇f(x)/L', assumes, claim }, 2).violation).toBeDefined();
-  });
-
-  const sharp = (factor: number) =>
-    stated({
-      assumes: ['weakly-convex(rho)', 'sharp(s)'],
-      method: DESCENT.method,
-      where: ['0 < eta <= 1/rho'],
-      claim: `|x+ - x*|^2 <= (1 + ${factor}*eta*rho)*|x - x*|^2 - 2*eta*s*|x - x*| + eta^2*|∇f(x)|^2`,
-    }).theorem;
-
-  it('has a counterexample that replays, although no scenario fits', () => {
-    const subject = sharp(0.7);
-    const { verdict, counterexample } = check(subject);
-    expect(verdict).toBe('violated');
-    expect(replay(subject, counterexample!).verdict).toBe('violated');
   });
 
   it('does not pass on free-form problems alone', () => {

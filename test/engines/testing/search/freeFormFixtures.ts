@@ -12,3 +12,11 @@ export function search(text: TestText, seconds: number) {
   const runner = new TestRunner(underTest, 1, effortOf({}));
   return withBudget(seconds * WORK_PER_SECOND, () => searchFreeForm(runner, underTest.theorem.claims[0])).value;
 }
+
+export const sharp = (factor: number) =>
+  stated({
+    assumes: ['weakly-convex(rho)', 'sharp(s)'],
+    method: DESCENT.method,
+    where: ['0 < eta <= 1/rho'],
+    claim: `|x+ - x*|^2 <= (1 + ${factor}*eta*rho)*|x - x*|^2 - 2*eta*s*|x - x*| + eta^2*|∇f(x)|^2`,
+  }).theorem;

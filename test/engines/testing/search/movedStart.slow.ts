@@ -4,6 +4,7 @@ import { assumption, check, custom, theorem } from 'boundlab';
 import { exponentiatedGradient } from 'boundlab/methods';
 import { expect, it } from 'vitest';
 import { library } from '../../../support/library.ts';
+import { oneIn } from '../../../support/tiers.ts';
 
 const hedge = (condition: string) =>
   theorem({
@@ -13,12 +14,15 @@ const hedge = (condition: string) =>
     claim: `avgRegret <= R*(log(d)/(eta*k) + eta*G^2/2) when ${condition}`,
   });
 
-it.each([1, 2, 3])('refutes the bound with log d from a start that is not uniform, with the seed %i', (seed) => {
-  const { verdict, counterexample } = check(hedge('k >= 1'), { quick: true, seed });
-  expect(verdict).toBe('violated');
-  const start = counterexample!.description.initialPoint!;
-  expect(Math.max(...start)).toBeGreaterThan(1 / start.length);
-});
+it.each(oneIn(3, [1, 2, 3]))(
+  'refutes the bound with log d from a start that is not uniform, with the seed %i',
+  (seed) => {
+    const { verdict, counterexample } = check(hedge('k >= 1'), { quick: true, seed });
+    expect(verdict).toBe('violated');
+    const start = counterexample!.description.initialPoint!;
+    expect(Math.max(...start)).toBeGreaterThan(1 / start.length);
+  },
+);
 
 it('accepts that bound from the uniform start', () => {
   expect(check(hedge('k >= 1 and |x0|_inf <= R/d'), { quick: true }).verdict).toBe('holds');

@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { theorem } from '../../../../src/model/reader/theorem.ts';
+import { oneIn } from '../../../support/tiers.ts';
 import { definitions, mutantsOf, recognize } from './nearMissesFixtures.ts';
 
 /** The mutants that mean the same as their original: each only renames bound points. */
@@ -26,10 +27,12 @@ it('recognizes the definitions themselves', () => {
 });
 
 it('recognizes no near miss of a definition', () => {
-  const matches = definitions.flatMap((text) =>
-    mutantsOf(text).filter((mutant) => recognize(mutant) === recognize(text)),
-  );
-  expect([...new Set(matches)].sort()).toEqual(EQUIVALENT.toSorted());
+  const tried = oneIn(3, definitions);
+  const matches = tried.flatMap((text) => {
+    const original = recognize(text);
+    return mutantsOf(text).filter((mutant) => recognize(mutant) === original);
+  });
+  expect(new Set(matches)).toEqual(new Set(tried.flatMap(mutantsOf)).intersection(new Set(EQUIVALENT)));
 });
 
 it('prints a condition that opens and closes like the call of a property', () => {

@@ -15,4 +15,9 @@ describe('all pairs of numerical hypotheses', () => {
     });
     expect(changed).toEqual([]);
   });
+
+  it('are rejected in at most 5% of the cases', () => {
+    const all = Object.values(CONTEXTS).flatMap(theoremsIn);
+    expect(all.filter((defined) => !defined).length / all.length).toBeLessThanOrEqual(0.05);
+  });
 });

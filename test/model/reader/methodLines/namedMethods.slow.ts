@@ -27,7 +27,7 @@ const SETTINGS = [
 const GIVEN = ['k', 'T', 'L', 'mu'];
 const COUNTS = ['m', 'M', 'H', 'b', 'B', 'p', 'P', 'N', 'tau'];
 
-it.each(oneIn(8, Object.entries(BUILTIN_METHODS), ([name]) => name))('runs %s', (method, { parameters }) => {
+it.each(oneIn(20, Object.entries(BUILTIN_METHODS), ([name]) => name))('runs %s', (method, { parameters }) => {
   const symbols = new Set(
     Object.values(parameters).flatMap(([, text]) => symbolsIn(parseExpression({ text, where: method }))),
   );

@@ -1,20 +1,11 @@
 /** Tests the verdicts of whole checks under written-out hypotheses without a name. */
 
-import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { check } from '../../../../src/api/check.ts';
-import { property } from '../../../../src/fast-check.ts';
-import { type TheoremJson, theoremFromJson } from '../../../../src/model/reader/json.ts';
-import { roundTripChanges } from '../../../support/roundTrip.ts';
-import { byTier, oneIn } from '../../../support/tiers.ts';
+import type { TheoremJson } from '../../../../src/model/reader/json.ts';
+import { oneIn } from '../../../support/tiers.ts';
+import { verdictOf } from './writtenHypothesesFixtures.ts';
 
 const tex = String.raw;
-
-function verdictOf(spec: TheoremJson, isQuick = true) {
-  const theorem = theoremFromJson(spec);
-  expect(roundTripChanges(theorem)).toEqual([]);
-  return check(theorem, { quick: isQuick });
-}
 
 /** Each statement has a true and a false claim. */
 const STATEMENTS: Readonly<Record<string, readonly [Partial<TheoremJson>, string, string]>> = {
@@ -93,21 +84,6 @@ it('never passes a claim under a hypothesis that follows from no property', () =
   const spec = { method: 'x+ = x - ∇f(x)/L', assumes: ['L-smooth', '|∇f(x)| <= M*min(|x - x*|, r)'] };
   expect(verdictOf({ ...spec, claim: '|x+ - x| <= 4*M/L*min(|x - x*|, r)' }).verdict).toBe('inconclusive');
 });
-
-it.each(['G/(1 - a)', 'G*(1 - a)^2'])(
-  'does not loosen the constants of %s until the hypothesis fails',
-  async (bound) => {
-    const spec = {
-      method: 'x+ = x - ∇f(x)/L',
-      assumes: ['L-smooth', `|∇f(x)|_inf <= ${bound}`],
-      testRanges: { T: '1..2' },
-    };
-    const json = { ...spec, claim: `|x+ - x|_inf <= ${bound}/L` };
-    // Only the drawn test cases loosen constants, so many draws test more than a long search.
-    await fc.assert(property(theoremFromJson(json)), { numRuns: 200 });
-    expect(verdictOf(json, byTier({ gate: true, robustness: false })).verdict).toBe('holds');
-  },
-);
 
 it('refutes on a concave quadratic that an expansive gradient implies strong convexity', () => {
   const assumes = ['|∇f(x) - ∇f(y)| >= mu*|x - y|'];

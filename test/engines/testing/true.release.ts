@@ -8,7 +8,6 @@ import {
 import { check } from '../../support/checkByTests.ts';
 import { library } from '../../support/library.ts';
 import { stated, type TestText } from '../../support/stated.ts';
-import { isRelease } from '../../support/tiers.ts';
 
 /** Checks a theorem with a search of several seconds. */
 const claims = (text: TestText, seed: number) =>
@@ -44,7 +43,7 @@ const CASES: [condition: string, seed: number, text: TestText][] = [
 
 describe('a true theorem survives a long search', () => {
   // All but the first take half a minute each.
-  it.each(isRelease ? CASES : CASES.slice(0, 1))('%s', { timeout: 300_000 }, (_, seed, text) => {
+  it.each(CASES)('%s', { timeout: 300_000 }, (_, seed, text) => {
     expect(claims(text, seed)).toEqual(['holds']);
   });
 });
