@@ -34,7 +34,7 @@ async function timed(verdictOf: () => string | Promise<string>): Promise<string>
 }
 
 const SETS = { development: DEVELOPMENT_CLAIMS, independent: INDEPENDENT_CLAIMS };
-const { sets, kinds, includes } = selection(process.argv.slice(2), ['false', 'true']);
+const { sets, kinds, includes } = selection(process.argv.slice(2), SETS, ['false', 'true']);
 const rows: string[][] = [];
 for (const set of sets)
   for (const truth of kinds)

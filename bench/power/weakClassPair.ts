@@ -1,4 +1,4 @@
-/** The format of a false claim with its repair, for both sets of `npm run bench -- weak-classes`. */
+/** The format of a false claim with its repair, for the sets of `npm run bench -- weak-classes`. */
 
 export interface Pair {
   readonly name: string;

@@ -1,11 +1,12 @@
 /**
  * Checks false claims in weak classes, and their repairs:
- * `npm run bench -- weak-classes [development | independent] [wrong | right] [NAME...]`.
+ * `npm run bench -- weak-classes [development | independent | thin] [wrong | right] [NAME...]`.
  */
 
 import { check, theorem } from '../../src/index.ts';
 import { table } from '../shared/table.ts';
 import { selection } from './selection.ts';
+import { THIN_REGION_PAIRS } from './thinRegionSet.ts';
 import { INDEPENDENT_PAIRS } from './weakClassIndependentSet.ts';
 import { statementOf } from './weakClassPair.ts';
 import { DEVELOPMENT_PAIRS } from './weakClassSet.ts';
@@ -15,8 +16,8 @@ function resultOf(statement: object): string {
   return claims[0].refutedBy ? `${verdict} by ${claims[0].refutedBy.stage}` : verdict;
 }
 
-const SETS = { development: DEVELOPMENT_PAIRS, independent: INDEPENDENT_PAIRS };
-const { sets, kinds, includes } = selection(process.argv.slice(2), ['wrong', 'right']);
+const SETS = { development: DEVELOPMENT_PAIRS, independent: INDEPENDENT_PAIRS, thin: THIN_REGION_PAIRS };
+const { sets, kinds, includes } = selection(process.argv.slice(2), SETS, ['wrong', 'right']);
 const rows = sets.flatMap((set) =>
   SETS[set]
     .filter(({ name }) => includes(name))
