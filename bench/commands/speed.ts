@@ -10,7 +10,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { UNPROVED_THEOREMS } from '../../test/engines/testing/stages/unprovedTheorems.ts';
+import { UNPROVED_MATRIX_THEOREMS, UNPROVED_THEOREMS } from '../../test/engines/testing/stages/unprovedTheorems.ts';
 import { readCheckouts, theoremSource, timedCheck, timedCommand } from '../shared/checkouts.ts';
 import { geometricMean } from '../shared/geometricMean.ts';
 import { inProcess } from '../shared/inProcess.ts';
@@ -165,7 +165,7 @@ const ROWS: Readonly<Record<string, (checkouts: readonly string[]) => Row[] | Pr
       checkouts.map((checkout) => [checkExpecting(checkout, DPSGD_WITHOUT_PROOF, ['holds', 'proved'])]),
     ),
   unproved(checkouts) {
-    const rows = Object.entries(UNPROVED_THEOREMS).map(([name, spec]): Row => {
+    const rows = Object.entries({ ...UNPROVED_THEOREMS, ...UNPROVED_MATRIX_THEOREMS }).map(([name, spec]): Row => {
       const runs = checkouts.map((checkout) => timedCheck(checkout, theoremSource(spec), '--workers', '1'));
       return [
         `${name} (${runs.map(({ result }) => result).join(', ')}), processor seconds`,

@@ -49,3 +49,19 @@ export const UNPROVED_THEOREMS = {
     claim: 'f(x+) <= f(x) - 2/3*sqrt(M*|∇f(x)|)*|x+ - x|^2',
   },
 };
+
+/** Two such theorems on matrices. */
+export const UNPROVED_MATRIX_THEOREMS = {
+  'spectral descent': {
+    assumes: ['|∇f(X) - ∇f(Y)|_* <= L*|X - Y|_op'],
+    method: 'W_0 ∈ ℝ^(m x n); W+ = W - eta*polar(∇f(W))',
+    where: ['eta > 0'],
+    claim: 'f(W+) <= f(W) - eta*|∇f(W)|_* + L*eta^2/2',
+  },
+  Muon: {
+    assumes: ['smooth(L)', 'bounded-below', ...NOISE],
+    method: ['W_0 ∈ ℝ^(m x n)', 'M_0 = 0', 'M+ = beta*M + (1 - beta)*g(W)', 'W+ = W - eta*polar(M+)'],
+    where: ['eta > 0', '0 <= beta < 1'],
+    claim: 'f(W+) <= f(W) - eta*|∇f(W)|_* + 2*eta*|M+ - ∇f(W)|_* + L*eta^2*min(m, n)/2',
+  },
+};
