@@ -2,8 +2,8 @@
 
 import { noise } from 'boundlab/define';
 import { choice, type Field, positive, record, roundedUp, type Scalar, type ScenarioNoise } from 'boundlab/functions';
-import { dot } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
+import { addAlongGradient } from './shared/along-gradient.ts';
 
 /** `ratio` is the size of the frequent value over that of the gradient. At 1.125 it just reverses the gradient. */
 const FIELDS = {
@@ -26,12 +26,11 @@ function spikes(m: number, sign: number, p: number, sigma: number, rho: number):
   const dependent: ScenarioNoise['dependent'] = (A: Field, g: Scalar[], stream) => {
     const isPositive = (value: Scalar): boolean => A.compare(value, A.of(0)) > 0;
     const power = (base: Scalar, exponent: Scalar): Scalar => (isPositive(base) ? A.pow(base, exponent) : A.of(0));
-    const length = A.sqrt(dot(A, g, g));
-    const total = A.add(power(A.of(sigma), A.of(p)), power(A.mul(A.of(rho), length), A.of(p)));
-    const scale = power(A.div(total, A.of(moment)), A.div(A.of(1), A.of(p)));
-    const size = A.mul(scale, A.of(stream.index(m) === 0 ? sign * (m - 1) : -sign));
-    if (isPositive(length)) for (let i = 0; i < g.length; i++) g[i] = A.add(g[i], A.mul(size, A.div(g[i], length)));
-    else g[0] = A.add(g[0], size);
+    addAlongGradient(A, g, (length) => {
+      const total = A.add(power(A.of(sigma), A.of(p)), power(A.mul(A.of(rho), length), A.of(p)));
+      const scale = power(A.div(total, A.of(moment)), A.div(A.of(1), A.of(p)));
+      return A.mul(scale, A.of(stream.index(m) === 0 ? sign * (m - 1) : -sign));
+    });
   };
   return { dependent };
 }

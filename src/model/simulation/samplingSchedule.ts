@@ -10,8 +10,8 @@ export const MAX_CHECKS = 10_000;
 export const ALPHA_CHECK = 1e-10;
 
 /**
- * The largest number of statistical tests of one claim in each stage of a check. The long runs have three races,
- * and the adversarial search has two halves.
+ * The largest number of statistical tests of one claim in each stage of a check. The races of the long runs share
+ * theirs, and the adversarial search has two halves.
  */
 export const MAX_TESTS = { randomTests: 11, longRuns: 9, largeSizes: 4, adversarialSearch: 10 } as const;
 

@@ -6,12 +6,13 @@
 
 import type * as fc from 'fast-check';
 import { append } from '../../../common/arrays.ts';
+import { plural } from '../../../common/layout.ts';
 import { countWork, WORK_PER_SECOND, workDone, workLeft } from '../../../common/work.ts';
 import { type Claim, isQualitativeLimit } from '../../../model/definitions/claim.ts';
 import type { Effort } from '../../../model/simulation/effort.ts';
 import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.ts';
 import { claimedHorizons } from '../../../model/simulation/setup/hypotheses.ts';
-import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
+import { scenarioLabel, type TestCase } from '../../../model/simulation/setup/testCase.ts';
 import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 import { drawMany } from '../../../numerics/draws.ts';
 import { pow } from '../../../numerics/pow.ts';
@@ -70,6 +71,10 @@ export interface RaceOptions {
   readonly seed: number;
   readonly effort: Effort;
   readonly onProgress?: (detail: string) => void;
+  /** Receives a description of a suspect, before the work of shortening and confirming it. */
+  readonly onUnconfirmed?: (suspect: string) => void;
+  /** The titles of the limits that are searched. Default: all. */
+  readonly limits?: readonly string[];
   /** The ordinary test cases, which are lengthened if the theorem admits no tiny problem. */
   readonly pool: readonly LabeledTestCase[];
   /** Receives a test case that appears to violate a claim. Returns whether that claim needs no further suspects. */
@@ -102,12 +107,35 @@ export const raceOnHorizons: Screening = (underTest, claims, options) => {
   return trials.length === 0 && options.pool.length > 0 ? raceOn(lengthenedCases(underTest, options.pool)) : trials;
 };
 
+/**
+ * Most scenarios have no scales. This race moves each of their fields, such as the rank or the shift of a component.
+ */
+export const raceOnFields: Screening = (underTest, claims, options) =>
+  new Race(underTest, claims, new Corners(underTest, claims, 'fields'), options, workLeft()).run();
+
+/** Divides the limits into two parts of about equal weights, unless there is only one. */
+export function limitsInParts(
+  underTest: TheoremUnderTest,
+  claims: readonly Claim[],
+): { limits?: string[]; fraction: number }[] {
+  const limits = underTest.theorem.computation ? [] : new Corners(underTest, claims, 'limits').limits();
+  if (limits.length < 2) return [{ fraction: 1 }];
+  const weightOf = (part: readonly Limit[]): number => part.reduce((sum, { weight }) => sum + weight, 0);
+  const middle = limits.findIndex(({ weight }, i) => weightOf(limits.slice(0, i)) + weight / 2 > weightOf(limits) / 2);
+  return [limits.slice(0, middle), limits.slice(middle)].map((part) => ({
+    limits: part.map(({ title }) => title),
+    fraction: weightOf(part) / weightOf(limits),
+  }));
+}
+
 /** A brief search enlarges only the sizes. */
 export const raceToLimits: Screening = (underTest, claims, options) => {
   if (underTest.theorem.computation) return [];
   const { isThorough } = options.effort;
   const corners = new Corners(underTest, claims, 'limits');
-  const limits = corners.limits().filter(({ isSize }) => isSize || isThorough);
+  const limits = corners
+    .limits()
+    .filter(({ isSize, title }) => (isSize || isThorough) && (options.limits?.includes(title) ?? true));
   const openClaims = new Set(claims.keys());
   return limits.flatMap((limit, i) => {
     if (openClaims.size === 0) return [];
@@ -371,6 +399,10 @@ class Race {
 
   private report(suspect: Contestant, claim: number): void {
     const before = workDone();
+    const { instance, parameters } = suspect.trial.testCase;
+    const ratio = meanRatio(suspect.trial, claim).toPrecision(2);
+    const place = `${plural(parameters.T, 'iteration')} on ${scenarioLabel(instance)}`;
+    this.options.onUnconfirmed?.(`measured/bound is about ${Number(ratio)} after ${place}`);
     const shortest = confirming(this.options.effort, () => this.shorten(suspect, claim));
     if (this.options.onSuspect(claim, shortest)) this.openClaims.delete(claim);
     this.origin += workDone() - before;

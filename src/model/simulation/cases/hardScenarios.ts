@@ -42,16 +42,22 @@ export function hardItems<Item>(
   });
 }
 
-/** Returns the hard combinations of each assumption of a theorem that has some. */
-export function hardCombinations(
+/** Returns the hard items of each assumption of a theorem that has some, and those of high rank. */
+export function hardScenarios<Item>(
   { library, theorem, id }: TheoremUnderTest,
-  all: readonly ScenarioCombination[],
-): HardItems<ScenarioCombination>[] {
+  all: readonly Item[],
+  scenariosOf: (item: Item) => readonly Scenario[],
+): HardItems<Item>[] {
   const assumed = requirementsOf(library, theorem, `theorem ${id}`).map(({ requirement }) => requirement.fact);
-  const scenariosOf = ({ parts }: ScenarioCombination): Scenario[] => parts.map(([, , scenario]) => scenario);
   const items = all.filter((item) => scenariosOf(item).some(({ hasHighRank }) => hasHighRank));
   return [...hardItems(library, assumed, all, scenariosOf), ...(items.length > 0 ? [{ fact: HIGH_RANK, items }] : [])];
 }
+
+export const hardCombinations = (
+  underTest: TheoremUnderTest,
+  all: readonly ScenarioCombination[],
+): HardItems<ScenarioCombination>[] =>
+  hardScenarios(underTest, all, ({ parts }) => parts.map(([, , scenario]) => scenario));
 
 /** Repeats the hard items so that they make up half of a list, in equal parts for each assumption. */
 export function withHardHalf<Item>(all: readonly Item[], groups: readonly HardItems<Item>[]): readonly Item[] {

@@ -19,7 +19,7 @@ import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
 import { HYPOTHESIS_ROUNDING } from '../tolerances.ts';
 
 /** An instance as a function of the factor on one of its fields or constants. */
-type Ray = (factor: number) => ComposedInstance;
+export type Ray = (factor: number) => ComposedInstance;
 
 /** A power law needs one step, and a few more remove the rounding error. */
 const SECANT_STEPS = 8;
@@ -58,7 +58,7 @@ export function meetEquations(underTest: TheoremUnderTest, start: ComposedInstan
   return instance;
 }
 
-function raysOfFields(instance: ComposedInstance): Ray[] {
+export function raysOfFields(instance: ComposedInstance): Ray[] {
   return AXES.flatMap((axis) => {
     const part = instance[axis];
     const fields = (part?.instance ?? {}) as Record<string, unknown>;
@@ -80,7 +80,7 @@ function raysOfSlack({ theorem }: TheoremUnderTest, instance: ComposedInstance):
 }
 
 /** A count must stay an integer, so a product within rounding of one is rounded. */
-function scaled(value: unknown, factor: number): unknown {
+export function scaled(value: unknown, factor: number): unknown {
   if (Array.isArray(value)) return value.map((entry) => scaled(entry, factor));
   if (typeof value !== 'number') return value;
   const product = value * factor;
@@ -88,7 +88,7 @@ function scaled(value: unknown, factor: number): unknown {
 }
 
 /** Runs the secant method on the logarithm of the factor. The residual at the factor 1 is `initial`. */
-function findRoot(residual: (factor: number) => number, initial: number): number {
+export function findRoot(residual: (factor: number) => number, initial: number): number {
   // Twice the value may be outside the range of the field.
   let factor = Number.isNaN(residual(2)) ? 0.5 : 2;
   let step = Math.log(factor);

@@ -22,7 +22,7 @@ import { buildSetup, factsOf } from '../setup/buildSetup.ts';
 import { withHypothesesAsRanges } from '../setup/hypotheses.ts';
 import { isFeasible } from '../setup/movedStart.ts';
 import { requirementsOf } from '../setup/registry.ts';
-import type { TestCase } from '../setup/testCase.ts';
+import type { ComposedInstance, TestCase } from '../setup/testCase.ts';
 import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
 import { admissible } from './admissibility.ts';
 import { chooseParameters } from './generateTestCase.ts';
@@ -36,7 +36,7 @@ const FAR = 8;
 /** The part of the way to the boundary of the feasible set that a start goes. On it, rounding decides feasibility. */
 const REACH = 63 / 64;
 
-const MOVES = ['reflected', 'turned'] as const;
+export const MOVES = ['reflected', 'turned'] as const;
 type Move = (typeof MOVES)[number];
 
 /** Returns copies of some entries of a pool with another initial point, which satisfy the theorem's hypotheses. */
@@ -46,8 +46,6 @@ export function withMovedStarts(
   seed: number,
   { isOfUser }: Effort,
 ): LabeledTestCase[] {
-  // A theorem on its own function draws the start from its range.
-  if (underTest.theorem.problem || underTest.theorem.computation) return [];
   const examples = pool.filter(({ origin }) => origin === 'tight').slice(0, EXAMPLES);
   const drawn = pool
     .filter(({ origin }) => origin === 'drawn')
@@ -68,34 +66,52 @@ function movedTestCase(
   move: Move,
   seed: number,
 ): TestCase | undefined {
+  const instance = withMovedStart(underTest, original.instance, move, seed);
+  if (!instance) return undefined;
+  if (admissible(withHypothesesAsRanges(underTest), { ...original, instance })) return { ...original, instance };
+  const parameters = chooseParameters(underTest, instance, seed, {});
+  return parameters && { instance, parameters };
+}
+
+/**
+ * Returns an instance with another initial point, or undefined if that loses an assumption of the theorem.
+ *
+ * @param stretch - Multiplies the distance from the minimizer.
+ */
+export function withMovedStart(
+  underTest: TheoremUnderTest,
+  original: ComposedInstance,
+  move: Move,
+  seed: number,
+  stretch = 1,
+): ComposedInstance | undefined {
   const { id, library, theorem, mentioned } = underTest;
-  const { problem } = buildSetup(underTest, original.instance);
+  // A theorem on its own function draws the start from its range.
+  if (theorem.problem || theorem.computation) return undefined;
+  const { problem } = buildSetup(underTest, original);
   // A constant that belongs to no assumption may be one of the start, and so may a value that the test case sets.
   const hasOwnConstant = Object.keys(problem?.extraConstants ?? {}).some((symbol) => mentioned.has(symbol));
-  if (!problem || problem.line || hasOwnConstant || original.instance.overrides) return undefined;
-  const initialPoint = movedPoint(problem, move, stream('start', seed));
+  if (!problem || problem.line || hasOwnConstant || original.overrides) return undefined;
+  const initialPoint = movedPoint(problem, move, stream('start', seed), stretch);
   if (initialPoint.every((x, i) => x === problem.start[i])) return undefined;
-  const instance = { ...original.instance, initialPoint };
+  const instance = { ...original, initialPoint };
   try {
     const facts = factsOf(library, buildSetup(underTest, instance));
     const required = requirementsOf(library, theorem, `theorem ${id}`);
-    if (!required.every(({ requirement }) => requirement.fact in facts)) return undefined;
-    if (admissible(withHypothesesAsRanges(underTest), { ...original, instance })) return { ...original, instance };
-    const parameters = chooseParameters(underTest, instance, seed, {});
-    return parameters && { instance, parameters };
+    return required.every(({ requirement }) => requirement.fact in facts) ? instance : undefined;
   } catch (error) {
     if (error instanceof InstanceError) return undefined;
     throw error;
   }
 }
 
-function movedPoint(problem: Problem, move: Move, random: Stream): number[] {
+function movedPoint(problem: Problem, move: Move, random: Stream, stretch: number): number[] {
   const { start, minimizer, proximal } = problem;
   const center = minimizer ?? start.map(() => 0);
-  const offset = start.map((x, i) => x - center[i]);
+  const offset = start.map((x, i) => stretch * (x - center[i]));
   const direction = offset.map(() => random.normal());
   const along = (factor: number): number[] =>
-    center.map((x, i) => x + (factor * (hypotOf(offset) || 1) * direction[i]) / hypotOf(direction));
+    center.map((x, i) => x + (factor * (hypotOf(offset) || stretch) * direction[i]) / hypotOf(direction));
   const point = move === 'reflected' ? center.map((x, i) => x - offset[i]) : along(1);
   if (isFeasible(problem, point)) return point;
   // The projection of a distant point lies on a small face of the set, such as a vertex.
