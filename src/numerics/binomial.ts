@@ -1,3 +1,7 @@
+/** The binomial distribution, and a sampler for many trials. */
+
+import type { Stream } from './random.ts';
+
 /** The binomial distribution: the number X of successes in n independent trials. */
 export interface Binomial {
   /** probability[x] = P(X = x), x = 0, ..., n. */
@@ -38,4 +42,37 @@ export function binomial(n: number, p: number): Binomial {
       return low;
     },
   };
+}
+
+/** Up to this many trials are drawn one by one. */
+const FEW_TRIALS = 16;
+
+/**
+ * Samples the number of successes in O(log n) steps. It counts the n uniform numbers below p. Their median has a beta
+ * distribution, and settles half of them.
+ *
+ * @see Devroye (1986), Non-Uniform Random Variate Generation, Chapter X.4.
+ */
+export function sampleBinomial(n: number, p: number, stream: Stream): number {
+  if (n <= FEW_TRIALS) {
+    let successes = 0;
+    for (let i = 0; i < n; i++) successes += Number(stream.uniform() < p);
+    return successes;
+  }
+  const rank = Math.ceil(n / 2);
+  const below = sampleGamma(rank, stream);
+  const median = below / (below + sampleGamma(n + 1 - rank, stream));
+  if (median >= p) return sampleBinomial(rank - 1, p / median, stream);
+  return rank + sampleBinomial(n - rank, (p - median) / (1 - median), stream);
+}
+
+/** The method of Marsaglia and Tsang (2000), for a shape of at least 1. */
+function sampleGamma(shape: number, stream: Stream): number {
+  const d = shape - 1 / 3;
+  for (;;) {
+    const z = stream.normal();
+    const root = 1 + z / Math.sqrt(9 * d);
+    const v = root * root * root;
+    if (v > 0 && Math.log(stream.uniform()) < (z * z) / 2 + d * (1 - v + Math.log(v))) return d * v;
+  }
 }

@@ -14,6 +14,8 @@ const READING_DELAY_MS = 1500;
 export class CheckLog {
   private readonly results: string[] = [];
   private currentStep = 'validation';
+  /** A step that does not know how far the check is keeps the last value. */
+  private fraction = 0;
   private readingDue = performance.now() + READING_DELAY_MS;
   private readonly id: string;
   private readonly workspace: Workspace;
@@ -23,10 +25,11 @@ export class CheckLog {
     this.workspace = workspace;
   }
 
-  add({ message, isResult, fraction = 0 }: Step, progress: Progress): void {
+  add({ message, isResult, fraction = this.fraction }: Step, progress: Progress): void {
     if (isResult) this.results.push(message);
     else {
       this.currentStep = message;
+      this.fraction = fraction;
       progress.during(message, fraction);
     }
     // A theorem of the handbook has a short search, and a known reading.

@@ -29,6 +29,8 @@ export function showProgress(total: number, quiet: boolean): Progress {
   return stderr().isTTY ? bar(total) : lines(total);
 }
 
+const percent = (fraction: number): string => `${Math.floor(100 * fraction)}%`;
+
 function lines(total: number): Progress {
   let count = 0;
   let due = performance.now() + LINE_INTERVAL;
@@ -45,10 +47,10 @@ function lines(total: number): Progress {
       const isOverdue = performance.now() - printedAt >= MAX_SILENCE;
       if ((isDue || isOverdue) && message) print(message);
     },
-    during(message) {
+    during(message, fraction) {
       if (performance.now() < due) return;
       due = performance.now() + LINE_INTERVAL;
-      print(message);
+      print(`${message}${fraction > 0 ? ` (${percent(fraction)})` : ''}`);
     },
     note: (line) => stderr().write(`${line}\n`),
     clear: () => {},
@@ -62,11 +64,13 @@ function bar(total: number): Progress {
   let last = '';
   let hasStopped = false;
   let drawnAt = started;
-  const draw = (fraction = 0): void => {
+  let fraction = 0;
+  const draw = (): void => {
     drawnAt = performance.now();
     const full = Math.round((WIDTH * (count + fraction)) / total);
     const seconds = Math.round((performance.now() - started) / 1000);
-    const text = `${'█'.repeat(full)}${'░'.repeat(WIDTH - full)} ${count}/${total}  ${seconds} s  ${last}`;
+    const share = total === 1 ? percent(count + fraction) : `${count}/${total}`;
+    const text = `${'█'.repeat(full)}${'░'.repeat(WIDTH - full)} ${share}  ${seconds} s  ${last}`;
     stderr().write(`\r\u001b[K${text.slice(0, (stderr().columns ?? 80) - 1)}`);
   };
   draw();
@@ -74,12 +78,14 @@ function bar(total: number): Progress {
   return {
     done(message) {
       count++;
+      fraction = 0;
       last = message;
       draw();
     },
-    during(message, fraction) {
+    during(message, finished) {
       last = message;
-      if (performance.now() - drawnAt > 100) draw(fraction);
+      fraction = finished;
+      if (performance.now() - drawnAt > 100) draw();
     },
     note(line) {
       stderr().write(`\r\u001b[K${line}\n`);

@@ -60,6 +60,7 @@ class AsymptoticTest {
     this.options = options;
     this.search = new ScaleSearch(runner, claim, {
       named: this.hasMatchingUnits() ? undefined : new Set(freeSymbols(claim.claim.right)),
+      sumsBatches: true,
       hidesLogarithms: claim.notation === 'Õ',
       onProgress: (place) => options.onProgress?.(`constant of O(...), ${place}`),
     });

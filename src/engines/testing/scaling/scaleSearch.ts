@@ -57,6 +57,8 @@ const STEEP = 1.8;
 export interface ScaleSearchOptions extends Omit<SpaceOptions, 'horizons'> {
   /** Whether the ratio may grow like a power of a logarithm. */
   readonly hidesLogarithms?: boolean;
+  /** Whether the sum of a batch is drawn at once. */
+  readonly sumsBatches?: boolean;
   /** The work that a profile gets on top of the budget, once it seems to grow. Default 0. */
   readonly reserve?: number;
   /** Changes the limits of one level of a profile. */
@@ -89,7 +91,7 @@ export class ScaleSearch extends ProfileSearch {
   ) {
     const underTest = withExplicitConstant(original, definition.claim);
     const space = new ScalingSpace(underTest, { ...options, horizons: claimedHorizons(underTest.theorem) });
-    super(space, new RatioMeter(underTest, definition, seed), seed, definition.terms?.length);
+    super(space, new RatioMeter(underTest, definition, seed, options.sumsBatches), seed, definition.terms?.length);
     this.options = options;
     const planned = BOX_EVALUATIONS.length * this.profiles.length * IN_BOX.work * WORK_PER_ITERATION;
     this.scale = Math.min(effort.work / LEVELS.default.work, (BOX_FRACTION * workLeft()) / planned);

@@ -3,7 +3,7 @@
  * (deliberately false variants). The test looks for growth of the constant on larger and larger problems.
  */
 
-import { withBudget, workLeft } from '../../../common/work.ts';
+import { withBudget, workDone, workLeft } from '../../../common/work.ts';
 import type { AsymptoticClaim } from '../../../model/definitions/claim.ts';
 import { firstAsymptoticIndex } from '../../../model/definitions/theorem.ts';
 import { textsOf } from '../../../model/problems/assumption.ts';
@@ -12,6 +12,7 @@ import { mutationRunner } from '../audit/mutationTesting.ts';
 import { buildCounterexample, type ReplaySettings, withReplayCommand } from '../confirm/counterexample.ts';
 import { type AsymptoticOptions, testAsymptoticClaim } from '../scaling/asymptoticStage.ts';
 import type { ClaimVerdict, Counterexample, MutantResult, OrderResult, Outcome } from '../verdict/verdict.ts';
+import type { SearchStageOptions } from './searchStage.ts';
 
 export interface AsymptoticVerdicts {
   readonly claims: readonly ClaimVerdict[];
@@ -32,8 +33,13 @@ const OUTCOMES: Readonly<Record<OrderResult['status'], Outcome>> = {
 export function checkAsymptoticClaims(
   runner: TestRunner,
   circumstances: ReplaySettings,
-  options: AsymptoticOptions,
+  { maxConstant, onProgress }: AsymptoticOptions & Pick<SearchStageOptions, 'onProgress'>,
 ): AsymptoticVerdicts {
+  const [start, total] = [workDone(), workLeft()];
+  const options: AsymptoticOptions = {
+    maxConstant,
+    onProgress: (step) => onProgress?.(step, Math.min(1, (workDone() - start) / total)),
+  };
   const { theorem } = runner.underTest;
   let counterexample: Counterexample | undefined;
   // The claims and their mutants share the budget equally, since each plans to use its part.
