@@ -21,9 +21,18 @@ export function withFieldsAt(
   const moved: Record<string, unknown> = { ...Object(instance) };
   for (const [i, [name, { form }]] of Object.entries(generator.form.fields).entries()) {
     const position = positionOf(FIELD_NAMES[i % FIELD_NAMES.length]);
-    if (form.kind === 'choice') moved[name] = itemAt(form.options, position);
+    if (form.kind === 'choice') moved[name] = optionAt(form.options, position);
     if (form.kind === 'number') moved[name] = valueAt({ ...form, low: form.min, high: form.max }, position);
   }
   generator.check(moved, 'instance', {});
   return moved;
+}
+
+/**
+ * A choice of numbers is mostly one of sizes, and a missing factor shows first at the largest. It gets half of the
+ * positions.
+ */
+function optionAt(options: readonly (string | number | boolean)[], position: number): unknown {
+  if (!options.every((option) => typeof option === 'number')) return itemAt(options, position);
+  return position < 0.5 ? itemAt(options, 2 * position) : Math.max(...options);
 }

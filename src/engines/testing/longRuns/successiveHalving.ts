@@ -34,6 +34,8 @@ import { laterRatio, meanRatio, Screen, type Trial } from './trial.ts';
 
 /** The fractions of the work for independent draws and for the neighbors of the best ones. Longer runs get the rest. */
 const FRACTIONS = { draws: 0.25, neighbors: 0.35 };
+/** The fraction of the work for the first horizon, in the race on the fields of scenarios. */
+const FIRST_HORIZON = 0.8;
 /** Each longer horizon gets at least this fraction of the remaining work. */
 const FRACTION_PER_HORIZON = 0.4;
 /** A thorough search of a limit keeps this fraction of its work for the ratios that grow. */
@@ -58,6 +60,11 @@ const PARENTS = 3;
 const SHORTENING = { attempts: 100, runs: 30, work: 0.5 * WORK_PER_SECOND };
 /** A run with less work is confirmed in a fraction of a second. */
 const CHEAP_RUN = 50_000;
+/**
+ * A longer run is shortened down to this excess. Its confirmation takes seconds, mostly for repetitions with more
+ * digits whose number does not depend on the excess.
+ */
+const COSTLY_RUN = { work: 10 * CHEAP_RUN, excess: 1.5 };
 const WORK_PER_DRAW = 60_000;
 /** A first run is aborted after this fraction of the work, but not before `least`. */
 const FIRST_RUN = { fraction: 0.1, least: 0.02 * WORK_PER_SECOND };
@@ -111,7 +118,7 @@ export const raceOnHorizons: Screening = (underTest, claims, options) => {
  * Most scenarios have no scales. This race moves each of their fields, such as the rank or the shift of a component.
  */
 export const raceOnFields: Screening = (underTest, claims, options) =>
-  new Race(underTest, claims, new Corners(underTest, claims, 'fields'), options, workLeft()).run();
+  new Race(underTest, claims, new Corners(underTest, claims, 'fields'), options, workLeft()).climbFirst();
 
 /** Divides the limits into two parts of about equal weights, unless there is only one. */
 export function limitsInParts(
@@ -168,7 +175,8 @@ const REGIMES = ['noise floor', 'deterministic floor', 'transient'] as const;
 
 interface Group {
   readonly claim: number;
-  readonly regime: (typeof REGIMES)[number];
+  /** Without one, all test cases compete by their mean ratios. */
+  readonly regime?: (typeof REGIMES)[number];
 }
 
 function regimeOf({ isAtMinimizer, isRandom }: Trial): Group['regime'] {
@@ -180,12 +188,13 @@ function regimeOf({ isAtMinimizer, isRandom }: Trial): Group['regime'] {
 function rank(contestants: readonly Contestant[], { claim, regime }: Group, isNearLimit = false): Contestant[] {
   // A tiny step size attains many bounds, because nothing moves. Only a ratio that rises can exceed them.
   const score = ({ trial, penalty }: Contestant): number => {
+    if (!regime) return laterRatio(trial, claim);
     if (!isNearLimit) return regime === 'transient' ? trial.rises[claim] : meanRatio(trial, claim);
     return (regime === 'transient' ? trial.rises[claim] : laterRatio(trial, claim)) / penalty;
   };
   const least = regime === 'deterministic floor' ? AT_REST : Number.NEGATIVE_INFINITY;
   return contestants
-    .filter(({ trial }) => regimeOf(trial) === regime)
+    .filter(({ trial }) => !regime || regimeOf(trial) === regime)
     .map((contestant) => ({ contestant, value: score(contestant) }))
     .filter(({ value }) => value > least)
     .sort((a, b) => b.value - a.value)
@@ -205,6 +214,7 @@ class Race {
   private readonly trials: Trial[] = [];
   private readonly seen = new Set<string>();
   private batch: Positions[] = [];
+  private regimes: readonly Group['regime'][] = REGIMES;
   /** The count of work at the start, plus the work on suspects. */
   private origin = workDone();
   private readonly source: TestCaseSource;
@@ -244,6 +254,17 @@ class Race {
         this.workLeft() * Math.max(FRACTION_PER_HORIZON, 1 / (later.length - i)),
       );
     for (const claim of this.openClaims) this.options.onUnderflow?.(claim, this.underflowed(explored, claim));
+    return this.trials;
+  }
+
+  /** Spends most of the work at the first horizon, for a source whose test cases have many coordinates. */
+  climbFirst(): Trial[] {
+    // The terms of the bound are balanced, so no regime attains it for free.
+    this.regimes = [undefined];
+    const [first, ...later] = this.horizons;
+    let contestants = this.startAt(first, FIRST_HORIZON);
+    for (const [i, T] of later.entries())
+      contestants = this.promote(contestants, T, this.workLeft() / (later.length - i), true);
     return this.trials;
   }
 
@@ -315,7 +336,7 @@ class Race {
   }
 
   private groups(): Group[] {
-    return REGIMES.flatMap((regime) => [...this.openClaims].map((claim) => ({ claim, regime })));
+    return this.regimes.flatMap((regime) => [...this.openClaims].map((claim) => ({ claim, regime })));
   }
 
   private workLeft(): number {
@@ -411,9 +432,11 @@ class Race {
   /** Halves the horizon while the excess stays large, since a run in high precision is hundreds of times slower. */
   private shorten(suspect: Contestant, claim: number): TestCase {
     const threshold = Math.max(CLEAR_EXCESS, Math.min(LARGE_EXCESS, pow(meanRatio(suspect.trial, claim), 0.7)));
+    const { isOfUser, isThorough } = this.options.effort;
     let shortest = suspect;
     for (;;) {
-      const half = this.halve(shortest, claim, threshold);
+      const isCostly = isOfUser && isThorough && shortest.trial.work > COSTLY_RUN.work;
+      const half = this.halve(shortest, claim, isCostly ? Math.min(threshold, COSTLY_RUN.excess) : threshold);
       if (!half) return shortest.trial.testCase;
       shortest = half;
     }

@@ -39,6 +39,9 @@ export interface AsymptoticFinding {
   };
 }
 
+/** An iteration of indexed equations costs as much as this many of an update rule. */
+const SYSTEM_ITERATION = 16;
+
 /** Tests one asymptotic claim, and returns whether its constant levels off or grows. */
 export function testAsymptoticClaim(
   runner: TestRunner,
@@ -61,6 +64,7 @@ class AsymptoticTest {
     this.search = new ScaleSearch(runner, claim, {
       named: this.hasMatchingUnits() ? undefined : new Set(freeSymbols(claim.claim.right)),
       sumsBatches: true,
+      iterationCost: runner.underTest.theorem.system ? SYSTEM_ITERATION : 1,
       hidesLogarithms: claim.notation === 'Õ',
       onProgress: (place) => options.onProgress?.(`constant of O(...), ${place}`),
     });

@@ -75,7 +75,7 @@ interface Climber {
   ratio: number;
 }
 
-type Findings = Pick<ClaimSearchResult, 'violation' | 'whyUndecided' | 'maxRatio'> & { evaluations: number };
+type Findings = Pick<ClaimSearchResult, 'violation' | 'whyUndecided'> & { maxRatio?: number; evaluations: number };
 
 /** A claim that counts no iterations says the same about the first step as about any other. */
 export const isAboutOneStep = ({ theorem }: TheoremUnderTest, { left, right }: Claim): boolean =>

@@ -34,7 +34,7 @@ interface Site {
 /** The random calls of an iteration, of one pass of an inner loop, or of one draw of an expectation. */
 class Draws {
   private readonly sites: Site[] = [];
-  private readonly slot: number;
+  readonly slot: number;
   /** Runs before the first call, and makes the stored draws obsolete. */
   readonly begin: Code;
   private isStored = false;
