@@ -65,6 +65,8 @@ const CHEAP_RUN = 50_000;
  * digits whose number does not depend on the excess.
  */
 const COSTLY_RUN = { work: 10 * CHEAP_RUN, excess: 1.5 };
+/** The number of runs that may go into raising a smaller excess of such a run. */
+const SHARPENING_RUNS = 250;
 const WORK_PER_DRAW = 60_000;
 /** A first run is aborted after this fraction of the work, but not before `least`. */
 const FIRST_RUN = { fraction: 0.1, least: 0.02 * WORK_PER_SECOND };
@@ -424,19 +426,42 @@ class Race {
     const ratio = meanRatio(suspect.trial, claim).toPrecision(2);
     const place = `${plural(parameters.T, 'iteration')} on ${scenarioLabel(instance)}`;
     this.options.onUnconfirmed?.(`measured/bound is about ${Number(ratio)} after ${place}`);
-    const shortest = confirming(this.options.effort, () => this.shorten(suspect, claim));
+    const shortest = confirming(this.options.effort, () => this.shorten(this.sharpen(suspect, claim), claim));
     if (this.options.onSuspect(claim, shortest)) this.openClaims.delete(claim);
     this.origin += workDone() - before;
+  }
+
+  private isCostly({ trial }: Contestant): boolean {
+    const { isOfUser, isThorough } = this.options.effort;
+    return isOfUser && isThorough && trial.work > COSTLY_RUN.work;
+  }
+
+  /** Climbs to a larger excess, since a mean that exceeds its bound by 10% needs a thousand runs to be confirmed. */
+  private sharpen(suspect: Contestant, claim: number): Contestant {
+    if (!this.isCostly(suspect) || suspect.trial.ratios.length === 1) return suspect;
+    const end = workDone() + Math.min(SHARPENING_RUNS * suspect.trial.work, workLeft() / 4);
+    let best = suspect;
+    while (workDone() < end && meanRatio(best.trial, claim) < COSTLY_RUN.excess) {
+      const positions = movePositions(best.positions, this.random);
+      const neighbor = this.build(positions, suspect.horizon);
+      const isNew = neighbor && JSON.stringify(neighbor) !== JSON.stringify(best.trial.testCase);
+      const trial = isNew && this.screen.start(neighbor, 2 * suspect.trial.work);
+      if (trial && this.screen.exceeds(trial, claim, meanRatio(best.trial, claim), 0))
+        best = { ...best, positions, trial };
+    }
+    return best;
   }
 
   /** Halves the horizon while the excess stays large, since a run in high precision is hundreds of times slower. */
   private shorten(suspect: Contestant, claim: number): TestCase {
     const threshold = Math.max(CLEAR_EXCESS, Math.min(LARGE_EXCESS, pow(meanRatio(suspect.trial, claim), 0.7)));
-    const { isOfUser, isThorough } = this.options.effort;
     let shortest = suspect;
     for (;;) {
-      const isCostly = isOfUser && isThorough && shortest.trial.work > COSTLY_RUN.work;
-      const half = this.halve(shortest, claim, isCostly ? Math.min(threshold, COSTLY_RUN.excess) : threshold);
+      const half = this.halve(
+        shortest,
+        claim,
+        this.isCostly(shortest) ? Math.min(threshold, COSTLY_RUN.excess) : threshold,
+      );
       if (!half) return shortest.trial.testCase;
       shortest = half;
     }
