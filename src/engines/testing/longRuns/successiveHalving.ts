@@ -426,8 +426,8 @@ class Race {
     const ratio = meanRatio(suspect.trial, claim).toPrecision(2);
     const place = `${plural(parameters.T, 'iteration')} on ${scenarioLabel(instance)}`;
     this.options.onUnconfirmed?.(`measured/bound is about ${Number(ratio)} after ${place}`);
-    const shortest = confirming(this.options.effort, () => this.shorten(this.sharpen(suspect, claim), claim));
-    if (this.options.onSuspect(claim, shortest)) this.openClaims.delete(claim);
+    const cheapest = confirming(this.options.effort, () => this.sharpen(this.shorten(suspect, claim), claim));
+    if (this.options.onSuspect(claim, cheapest.trial.testCase)) this.openClaims.delete(claim);
     this.origin += workDone() - before;
   }
 
@@ -453,7 +453,7 @@ class Race {
   }
 
   /** Halves the horizon while the excess stays large, since a run in high precision is hundreds of times slower. */
-  private shorten(suspect: Contestant, claim: number): TestCase {
+  private shorten(suspect: Contestant, claim: number): Contestant {
     const threshold = Math.max(CLEAR_EXCESS, Math.min(LARGE_EXCESS, pow(meanRatio(suspect.trial, claim), 0.7)));
     let shortest = suspect;
     for (;;) {
@@ -462,7 +462,7 @@ class Race {
         claim,
         this.isCostly(shortest) ? Math.min(threshold, COSTLY_RUN.excess) : threshold,
       );
-      if (!half) return shortest.trial.testCase;
+      if (!half) return shortest;
       shortest = half;
     }
   }
