@@ -12,6 +12,7 @@ import { fileURLToPath } from 'node:url';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { recordPackages } from './bundledPackages.ts';
 import { listTheoremIds } from './definitionFiles.ts';
+import { floatCopies } from './floatCopies.ts';
 import { listFiles, writeIfChanged } from './stamps.ts';
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..', '..');
@@ -165,7 +166,7 @@ const useInstalledFastCheck: Plugin = {
 };
 
 const program: BuildOptions = {
-  plugins: [keepEngineTogether, loadTheoremsLazily, useInstalledFastCheck],
+  plugins: [keepEngineTogether, loadTheoremsLazily, useInstalledFastCheck, floatCopies],
   entryPoints: entries,
   outdir: 'dist',
   splitting: true,
