@@ -8,6 +8,7 @@
  */
 
 import { UnsupportedError, withoutStackTrace } from '../../common/errors.ts';
+import { countWork } from '../../common/work.ts';
 import { sampledComponent } from '../../language/ir/build.ts';
 import type { ExprOf } from '../../language/ir/nodes.ts';
 import { isVariable, mentions } from '../../language/ir/traverse.ts';
@@ -24,6 +25,9 @@ const SUM_FACTORS: Readonly<Record<Law, (n: number, stream: Stream) => number>> 
   normal: Math.sqrt,
   sign: (n, stream) => 2 * sampleBinomial(n, 0.5, stream) - n,
 };
+
+/** The work of recording a batch, and of the logarithms in a binomial draw. */
+const BATCH_WORK = 500;
 
 export class BatchStreams implements Streams {
   /** The last index of each batch, by the subscripts of its first sample. */
@@ -45,6 +49,7 @@ export class BatchStreams implements Streams {
 
   /** Two sums must have the same samples, or none in common. */
   ofBatch(subscripts: readonly number[], position: number, last: number): Stream {
+    countWork(BATCH_WORK);
     const layout = `${position} ${subscripts[position]}`;
     const key = subscripts.join();
     if (layout !== (this.layout ??= layout) || last !== (this.lastIndices.get(key) ?? last)) outsideBatch();
