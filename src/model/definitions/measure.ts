@@ -43,6 +43,11 @@ export interface Measure {
   hasValue?(k: number, horizon: number): boolean;
   /** Like `start`, but the observer also has `rounding`. */
   startWithRounding?(run: RunView): Read | Observer;
+  /**
+   * The same if it is too slow for every run. It is used for an excess that only float64 can decide.
+   * @internal
+   */
+  startWithRoundingOnRequest?(run: RunView): Read | Observer;
 }
 
 /** Tests whether a symbol of a theorem has a value after k iterations. */

@@ -62,6 +62,7 @@ import { overflowCount } from '../../../numerics/overflow.ts';
 import { instanceScale } from '../dimensions/instanceScale.ts';
 import { confirmationLimit } from '../verdict/budget.ts';
 import { FLOAT_DIGITS, type Violation } from '../verdict/claimResult.ts';
+import { survivesCancellation } from './cancellation.ts';
 import { probabilityText, survivesRounding } from './confirmProbability.ts';
 import { haveSameExcess, isAtLeast } from './excess.ts';
 import { testHypotheses } from './hypothesisGate.ts';
@@ -491,7 +492,7 @@ function decideInFloat64(
   if (diverged) return violated(diverged, diverged.comparison, mode, { digits: FLOAT_DIGITS });
   const borderline = exceeding.length > 0 ? barelyApplicable(runner, claim, exceeding[0], mode) : undefined;
   const applicable = exceeding.filter((record) => !borderline!.has(comparisonKey(record)));
-  const remaining = survivesUncertainty(runner, claim, applicable, mode);
+  const remaining = survivesUncertainty(runner, claim, survivesCancellation(runner, claim, applicable, mode), mode);
   // Of the others, only a clear excess refutes the claim.
   const decisive = remaining.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
   const violating = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');

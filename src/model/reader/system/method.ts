@@ -1,5 +1,6 @@
 /** Makes a method from the equations of a system, and measures from the quantities of its claims. */
 
+import { lazyRecord } from '../../../common/lazy.ts';
 import { COUNTER, HORIZON, literal, magnitude, NOW, reference } from '../../../language/ir/build.ts';
 import type { Expr, Notation } from '../../../language/ir/nodes.ts';
 import { mentions, offsetFrom, subexpressions, substitute } from '../../../language/ir/traverse.ts';
@@ -52,12 +53,7 @@ export function systemMeasure(program: SystemProgram, observed: Observed, notati
     const read = run.startMeasure(name, view);
     return { each: run.visit, read: (_, k) => read(k) };
   };
-  // The steps of a proof are often tight, and repeating their outcomes in high precision takes long.
-  const rounding = program.history && {
-    ...quantity,
-    expr: roundingErrorFrom(quantity.expr, program.iterate ? magnitude(reference(program.start)) : literal(0)),
-  };
-  return {
+  const measure: Measure = {
     symbol,
     title: formulaText(written, notation),
     latex: latexOf(written, { notation }),
@@ -65,13 +61,17 @@ export function systemMeasure(program: SystemProgram, observed: Observed, notati
     sameAs: quantity.from === 'horizon' ? undefined : libraryMeasureOf(quantity.expr, program.iterate),
     hasValue: (k, horizon) => hasValue(quantity, k, horizon),
     start,
-    ...(rounding && {
-      startWithRounding: (view) => ({
-        ...start(view),
-        rounding: systemRun(program, view).startRounding(rounding, view),
-      }),
-    }),
   };
+  const startSize = program.iterate ? magnitude(reference(program.start)) : literal(0);
+  const derived = lazyRecord({ rounding: () => ({ ...quantity, expr: roundingErrorFrom(quantity.expr, startSize) }) });
+  const startWithRounding = (view: RunView): Observer => ({
+    ...start(view),
+    rounding: systemRun(program, view).startRounding(derived.rounding, view),
+  });
+  // The steps of a proof are often tight, and repeating their outcomes in high precision takes long.
+  return program.history
+    ? { ...measure, startWithRounding }
+    : { ...measure, startWithRoundingOnRequest: startWithRounding };
 }
 
 /**

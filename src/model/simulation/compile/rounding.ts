@@ -44,7 +44,7 @@ export function roundingErrorFrom(expr: Expr, start: Expr): Expr {
       case 'apply':
         return applied(part, error);
       case 'norm':
-        return a.type.kind === 'vector' ? error(a) : size(part);
+        return a.type.kind === 'vector' || part.norm === 'frobenius' ? error(a) : size(part);
       case 'if':
         return isScalar(a) ? conditional(a, error(b), error(c)) : size(part);
       case 'reduce':
@@ -69,14 +69,13 @@ export function roundingErrorFrom(expr: Expr, start: Expr): Expr {
 
 function applied(expr: ExprOf<'apply'>, error: (part: Expr) => Expr): Expr {
   const [a, b] = expr.args;
-  if (expr.args.some(({ type }) => type.kind === 'matrix')) return size(expr);
   if (isApply(expr, 'add', 'subtract')) return sum(error(a), error(b));
   if (isApply(expr, 'negate')) return error(a);
   if (isApply(expr, 'inner') || (isApply(expr, 'multiply') && expr.args.some(isScalar)))
     return sum(product(error(a), size(b)), product(size(a), error(b)));
   if (isApply(expr, 'divide', 'divideOrZero') && isScalar(b))
     return ratio(sum(error(a), product(size(expr), error(b))), size(b));
-  if (!isScalar(expr)) return size(expr);
+  if (!isScalar(expr) || expr.args.some(({ type }) => type.kind === 'matrix')) return size(expr);
   if (isApply(expr, 'power'))
     return product(
       product(b, isLiteral(b, 2) ? size(a) : size(apply('power', [a, apply('subtract', [b, literal(1)])]))),

@@ -1,0 +1,38 @@
+/**
+ * Discards an excess of a system that is only the rounding error of a cancelled sum.
+ *
+ * For a step `W - eta*polar(∇f(W))`, the quantity `<W_1 - W_0, ∇f(W_0)> + eta*|∇f(W_0)|_*` is 0, but 2e-17 in float64.
+ * A system's quantities have no units from which their scale would follow, and its runs estimate no rounding errors.
+ * The error is also the same from nearby starts, since it is that of rounding eta to their last digit.
+ */
+
+import type { Claim } from '../../../model/definitions/claim.ts';
+import {
+  type ComparisonMode,
+  type ComparisonRecord,
+  comparisonKey,
+  comparisonRecords,
+} from '../../../model/simulation/compare/comparisonRecords.ts';
+import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+
+/** Keeps the comparisons of one run that still fail if the rounding errors of all measures are estimated. */
+export function survivesCancellation(
+  { underTest, seed, effort }: TestRunner,
+  claim: Claim,
+  records: readonly ComparisonRecord[],
+  mode: ComparisonMode,
+): readonly ComparisonRecord[] {
+  const { theorem } = underTest;
+  if (records.length === 0 || !theorem.measures.some((measure) => measure.startWithRoundingOnRequest)) return records;
+  const measures = theorem.measures.map((measure) => ({
+    startWithRounding: measure.startWithRoundingOnRequest,
+    ...measure,
+  }));
+  const careful = new TestRunner({ ...underTest, theorem: { ...theorem, measures } }, seed, effort);
+  const [{ entry, run }] = records;
+  const explained = comparisonRecords(careful, claim, entry, { run, mode, only: records }).filter(
+    ({ comparison }) => comparison.outcome === 'close' || comparison.outcome === 'skipped',
+  );
+  const keys = new Set(explained.map(comparisonKey));
+  return records.filter((record) => !keys.has(comparisonKey(record)));
+}
