@@ -36,7 +36,8 @@ describe.each(Object.entries(METHODS))('in %s, a batch', (kind, method) => {
   it.each([SIGNS, GAUSSIAN])(
     'divides the variance of $scenario by the batch size, at the cost of one sample',
     (noise) => {
-      const [small, large] = [4, 10_000].map((B) => measure(MEAN, B, noise));
+      const small = measure(MEAN, 4, noise);
+      const large = measure(MEAN, 10_000, noise);
       // The relative standard error is at most sqrt(2/400) = 0.07.
       expect(Math.abs(4 * small.value - 1)).toBeLessThan(0.25);
       expect(Math.abs(10_000 * large.value - 1)).toBeLessThan(0.25);

@@ -59,8 +59,9 @@ export function withBalancedBound(
       parameters[name] = Number((value * pow(SPREAD, 2 * positions[name] - 1)).toPrecision(2));
 
   const silent = Object.fromEntries(noiseSizes(underTest).map((symbol) => [symbol, 0]));
-  const [whole, rest] = [constants, { ...constants, ...silent }].map((values) => minimize(values, parameters)?.value);
-  const isNoiseHidden = rest! < whole! && rest! > whole! / 2;
+  const whole = minimize(constants, parameters)?.value ?? 0;
+  const rest = minimize({ ...constants, ...silent }, parameters)?.value ?? 0;
+  const isNoiseHidden = rest < whole && rest > whole / 2;
   return isNoiseHidden ? undefined : { ...testCase, parameters: { ...parameters, T } };
 }
 

@@ -69,7 +69,7 @@ function logRatio({ underTest, seed, effort }: TestRunner, boundary: Inequality,
     scope = rowScope(run.scope, run.rows.at(-1) ?? {}, floatField);
   }
   if (!symbolsOf(boundary).every((symbol) => symbol in scope)) return Number.NaN;
-  const valueOf = (side: Expr): number => evaluate(side, scope as never);
-  const greater = valueOf(boundary.greater);
-  return Math.sign(greater) * Math.log(valueOf(boundary.lesser) / greater);
+  const sizeOf = (side: Expr): number => evaluate(side, scope as never);
+  const greater = sizeOf(boundary.greater);
+  return Math.sign(greater) * Math.log(sizeOf(boundary.lesser) / greater);
 }

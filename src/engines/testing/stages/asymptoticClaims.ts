@@ -35,7 +35,8 @@ export function checkAsymptoticClaims(
   circumstances: ReplaySettings,
   { maxConstant, onProgress }: AsymptoticOptions & Pick<SearchStageOptions, 'onProgress'>,
 ): AsymptoticVerdicts {
-  const [start, total] = [workDone(), workLeft()];
+  const start = workDone();
+  const total = workLeft();
   const options: AsymptoticOptions = {
     maxConstant,
     onProgress: (step) => onProgress?.(step, Math.min(1, (workDone() - start) / total)),

@@ -21,7 +21,10 @@ import { compileQuantity } from '../compile/quantity.ts';
 import { roundingError } from '../compile/rounding.ts';
 
 /** A measure that is defined in code. */
-export type ProgramMeasure = Omit<Measure, 'is' | 'expression' | 'sameAs' | 'hasValue' | 'startWithRounding'>;
+export type ProgramMeasure = Omit<
+  Measure,
+  'is' | 'expression' | 'sameAs' | 'hasValue' | 'startWithRounding' | 'startWithRoundingOnRequest'
+>;
 
 const FIELDS: Readonly<Record<keyof ProgramMeasure, Check>> = {
   title: text,
