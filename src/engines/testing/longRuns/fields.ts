@@ -1,5 +1,6 @@
 /** Sets the fields of a scenario's instance from positions, so that a race can move one of them at a time. */
 
+import { maxOf } from '../../../common/arrays.ts';
 import type { InstanceGenerator } from '../../../model/problems/generators.ts';
 import { valueAt } from '../../../model/simulation/cases/rangePositions.ts';
 import { itemAt } from './source.ts';
@@ -34,5 +35,5 @@ export function withFieldsAt(
  */
 function optionAt(options: readonly (string | number | boolean)[], position: number): unknown {
   if (!options.every((option) => typeof option === 'number')) return itemAt(options, position);
-  return position < 0.5 ? itemAt(options, 2 * position) : Math.max(...options);
+  return position < 0.5 ? itemAt(options, 2 * position) : maxOf(options);
 }
