@@ -72,6 +72,7 @@ export function measure(definition: ProgramMeasure | FormulaMeasure): Measure {
     sameAs: _same,
     hasValue: _hasValue,
     startWithRounding: _start,
+    startWithRoundingOnRequest: _onRequest,
     ...program
   } = definition as Measure;
   checkDefinition(program, FIELDS, ['title', 'symbol', 'dimension', 'latex', 'start'], 'measure');
