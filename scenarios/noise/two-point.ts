@@ -13,12 +13,13 @@ import {
   positive,
   real,
   record,
+  roundedUp,
   type Scalar,
   type ScenarioNoise,
   safelyAbove,
 } from 'boundlab/functions';
-import { lipschitzOf, normBounds, roundedUp, varianceBounds } from 'boundlab/internal';
 import { pow } from 'boundlab/math';
+import { lipschitzOf, normBounds, varianceBounds } from '../shared/functions/noiseBounds.ts';
 import { growingVariance } from './growing.ts';
 import { addAlongGradient } from './shared/along-gradient.ts';
 import { GROWTH_TERMS, growthConstants } from './shared/growth-terms.ts';

@@ -53,11 +53,7 @@ describe('property', () => {
     const subject = theorem({ assumes: STRONGLY_CONVEX, method, claim: 'E[gap] <= (1 - 3*mu/(4*L))^k*Delta' });
     expect((await run(subject, 12)).failed).toBe(false);
   });
-});
 
-afterEach(() => warn.mockClear());
-
-describe('property', () => {
   it('does not discard a mean that is clearly below its claimed value', async () => {
     const subject = theorem({ where: ['z ~ normal', '0 <= a <= 1'], claim: 'E[|z|] = (2 if a < 1/2 else sqrt(2/pi))' });
     expect(String((await run(subject)).errorInstance)).toContain('inconclusive');

@@ -1,7 +1,6 @@
 /** The fields and the constants of noise with the variance a·(f(x) - f*) + b·|∇f(x)|² + sigma2. */
 
-import { choice, positive } from 'boundlab/functions';
-import { roundedUp } from 'boundlab/internal';
+import { choice, positive, roundedUp } from 'boundlab/functions';
 
 /** Each term is absent in half of the instances, so that bounds without it are tested too. */
 export const GROWTH_TERMS = {

@@ -20,6 +20,15 @@ describe('a stop', () => {
     const [curve] = reproduce(onGap(stopping(1e-8), linear, STRONG)).curves;
     expect(curve).toMatchObject({ fitted: null, note: expect.stringContaining('stops at its tolerance') });
   });
+
+  it('ends the curve of a rate, whose factor is that of the slowest coordinate', () => {
+    const [curve] = reproduce(onGap(stopping(1e-6), linear, STRONG), { on: quadratic }).curves;
+    expect(curve.fitted! / (2 * Math.log(0.99))).toBeCloseTo(1, 1);
+  });
+
+  it('is counted where it excuses an excess, which begins at k = 57', () => {
+    expect(onWell(stopping(1e-6)).uncompared).toEqual([expect.stringMatching(/excuses .* from k = 57 on.* 1\.79/)]);
+  });
 });
 
 describe('a bound function', () => {
@@ -62,16 +71,5 @@ describe('the search', () => {
 
   it('passes a ratio that approaches its limit', () => {
     expect(check(onGap(descent(), ({ L, D, k }) => (L * D ** 2) / (2 * k))).verdict).toBe('holds');
-  });
-});
-
-describe('a stop', () => {
-  it('ends the curve of a rate, whose factor is that of the slowest coordinate', () => {
-    const [curve] = reproduce(onGap(stopping(1e-6), linear, STRONG), { on: quadratic }).curves;
-    expect(curve.fitted! / (2 * Math.log(0.99))).toBeCloseTo(1, 1);
-  });
-
-  it('is counted where it excuses an excess, which begins at k = 57', () => {
-    expect(onWell(stopping(1e-6)).uncompared).toEqual([expect.stringMatching(/excuses .* from k = 57 on.* 1\.79/)]);
   });
 });

@@ -18,9 +18,7 @@ describe('boundlab analyze', () => {
       expect(result.theorems).not.toContain(id);
     expectWithinGuarantees(result);
   });
-});
 
-describe('boundlab analyze', () => {
   it.each(['squared', 'huber --huber-threshold 300'])(
     'keeps the runs within their bounds for --loss %s',
     async (loss) => {

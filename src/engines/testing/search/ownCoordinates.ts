@@ -9,7 +9,6 @@
  * The starts and the parameters leave their test ranges, and the noise is often a skewed one with two values.
  */
 
-import { getOrCompute } from '../../../common/lazy.ts';
 import { countWork, isOutOfWork, WORK_PER_TEST_CASE, workLeft } from '../../../common/work.ts';
 import { freeSymbols } from '../../../language/ir/formula.ts';
 import type { Inequality } from '../../../language/ir/inequalities.ts';
@@ -146,7 +145,7 @@ class OwnCoordinateSearch {
     const logIn = ([low, high]: readonly [number, number]): number => low + (high - low) * random.uniform();
     countWork(BUILDING_WORK);
     const ordinary = pick(this.combinations);
-    const skewed = getOrCompute(this.skewed, ordinary, () => withSkewedNoise(underTest, ordinary));
+    const skewed = this.skewed.getOrInsertComputed(ordinary, () => withSkewedNoise(underTest, ordinary));
     const combination = (happens('skewedNoise') && pick(skewed)) || ordinary;
     const [low, high] = underTest.theorem.horizon;
     // The state of a method, such as its momentum, is special in the first step.

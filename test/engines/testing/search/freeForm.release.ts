@@ -19,6 +19,13 @@ describe('a class without a hard scenario', () => {
     expect([violation, whyUndecided]).toEqual([undefined, undefined]);
     expect(maxRatio).toBeGreaterThan(0.85);
   });
+
+  it('has a counterexample that replays, although no scenario fits', () => {
+    const subject = sharp(0.7);
+    const { verdict, counterexample } = check(subject);
+    expect(verdict).toBe('violated');
+    expect(replay(subject, counterexample!).verdict).toBe('violated');
+  });
 });
 
 // A claim that repeats its assumption makes the search maximize the error of the fit.
@@ -62,14 +69,5 @@ describe('an assumption, restated as a claim,', () => {
     );
     expect(violation).toBeUndefined();
     if (!WITHOUT_PROBLEMS.includes(name)) expect(evaluations).toBeGreaterThan(50);
-  });
-});
-
-describe('a class without a hard scenario', () => {
-  it('has a counterexample that replays, although no scenario fits', () => {
-    const subject = sharp(0.7);
-    const { verdict, counterexample } = check(subject);
-    expect(verdict).toBe('violated');
-    expect(replay(subject, counterexample!).verdict).toBe('violated');
   });
 });
