@@ -40,14 +40,17 @@ function twoPoints(skew: number) {
     largest: Math.max(q, 1 - q) / Math.sqrt(variance),
     norm: (p: number): number => pow(q * pow(1 - q, p) + (1 - q) * pow(q, p), 1 / p) / Math.sqrt(variance),
     /** Returns the noise whose variance is a function of the length of the gradient and of the gap. */
-    withVariance:
-      (varianceAt: (A: Field, length: Scalar, gap: () => Scalar) => Scalar): ScenarioNoise['dependent'] =>
-      (A, g, stream, gap) =>
+    withVariance: (
+      varianceAt: (A: Field, length: Scalar, gap: () => Scalar) => Scalar,
+    ): Pick<ScenarioNoise, 'dependent' | 'dependentRarity'> => ({
+      dependentRarity: 1 / Math.min(q, 1 - q),
+      dependent: (A, g, stream, gap) =>
         addAlongGradient(A, g, (length) => {
           const isBackward = stream.weighted?.([q, 1 - q]) ?? stream.index(TICKETS) >= tickets;
           const r = A.sqrt(A.div(varianceAt(A, length, gap), A.of(variance)));
           return A.mul(r, A.of(isBackward ? -q : 1 - q));
         }),
+    }),
   };
 }
 
@@ -71,7 +74,7 @@ export const twoPoint = noise({
         ...varianceBounds(problem!, sigma2),
         ...normBounds(problem!, roundedUp(largest * Math.sqrt(sigma2))),
       },
-      dependent: withVariance((A) => A.of(sigma2)),
+      ...withVariance((A) => A.of(sigma2)),
     };
   },
 });
@@ -92,7 +95,7 @@ export const twoPointMoment = noise({
     const sigma = safelyAbove(norm(p) * Math.sqrt(variance));
     return {
       constants: { p, sigma, G: roundedUp(lipschitzOf(problem!) + sigma) },
-      dependent: withVariance((A) => A.of(variance)),
+      ...withVariance((A) => A.of(variance)),
     };
   },
 });
@@ -106,7 +109,7 @@ export const twoPointMultiple = noise({
   instance: record({ skew, growth: positive(0.03, 30) }),
   build: ({ skew, growth }) => ({
     constants: { rho: roundedUp(1 + growth) },
-    dependent: twoPoints(skew).withVariance((A, length) => A.mul(A.of(growth), A.mul(length, length))),
+    ...twoPoints(skew).withVariance((A, length) => A.mul(A.of(growth), A.mul(length, length))),
   }),
 });
 
@@ -122,11 +125,11 @@ export const twoPointGrowth = noise({
   build({ skew, ...terms }) {
     const constants = growthConstants(terms);
     const { a, b, sigma2 } = constants;
-    const dependent = twoPoints(skew).withVariance((A, length, gap) => {
+    const ofGradient = twoPoints(skew).withVariance((A, length, gap) => {
       // Rounding can make a gap of 0 negative.
       const ofGap = a === 0 ? A.of(0) : A.mul(A.of(a), A.abs(gap()));
       return A.add(A.add(ofGap, A.mul(A.of(b), A.mul(length, length))), A.of(sigma2));
     });
-    return { constants, dependent };
+    return { constants, ...ofGradient };
   },
 });

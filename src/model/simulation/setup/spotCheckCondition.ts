@@ -108,7 +108,7 @@ class ConditionSearch {
     const start = vectorFrom(problem!.start);
     this.run = frameOf(room, { space, oracle: this.samples.oracle, start, streams }, given);
     const usual = quantifiers.some(({ kind }) => kind === 'draw') ? DRAWS_FOR_ALL : DRAWS_FOR_MEAN;
-    const forRareValue = Math.ceil(RARE_DRAWS * (noise?.additive?.rarity ?? 0));
+    const forRareValue = Math.ceil(RARE_DRAWS * (noise?.additive?.rarity ?? noise?.dependentRarity ?? 0));
     const draws = problem!.testPoints ? DRAWS_AT_GIVEN_POINTS : Math.max(usual, forRareValue);
     this.run.indices[DRAWS_SLOT] = this.isExact ? oracle.components : draws;
     if (room.isCounted) this.run.indices[COUNT_SLOT] = oracle.components;
