@@ -1,10 +1,9 @@
 /** The costly cases of witnesses.slow.ts. */
 import { expect, it } from 'vitest';
-import { byTier } from '../../../support/tiers.ts';
 import { ATOMS, CLAIMS, failsOn, WITNESSES, type Witness } from './witnesses.ts';
 import { define, outcomeOf, pairsOf, specOf } from './witnessesFixtures.ts';
 
-const SAMPLE_SIZE = byTier({ gate: 150, robustness: 500 });
+const SAMPLE_SIZE = 500;
 
 /** An atom that is refused on its own joins the pairs as soon as it can be read. */
 function falseTheorems(witness: Witness): object[] {
