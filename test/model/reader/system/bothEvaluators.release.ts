@@ -111,7 +111,7 @@ const ONLY_IN_RULES = [
   /a single chosen entry|cannot be on the left side of a definition/,
   /argmin.* cannot be evaluated/,
   /a function for each iteration/,
-  /separate proximal steps/,
+  /this proximal step is on f alone/,
   /"W_{i, j, k}" has too many subscripts/,
 ];
 
