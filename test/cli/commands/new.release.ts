@@ -17,7 +17,7 @@ describe('boundlab new', () => {
     });
     const { status, stdout } = await boundlab(['check', './mine/my-bound.ts'], folder);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/^PROVED {2}mine\/my-bound\.ts .*Mutants +3 of 3 killed.*Ablations +1 of 1 /s);
+    expect(stdout).toMatch(/^PROVED {2}mine\/my-bound\.ts\n.*Mutants +3 of 3 killed.*Ablations +1 of 1 /s);
   });
 
   it('writes a scenario whose declared properties hold', async () => {
