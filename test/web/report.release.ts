@@ -9,6 +9,7 @@ import { reportData, theoremEntries } from '../../src/web/data/assemble.ts';
 import { firstClaim } from '../../src/web/data/data.ts';
 import { restoreParts, shareParts } from '../../src/web/data/sharedParts.ts';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.ts';
+import { unpackRecords } from '../../src/web/packing.ts';
 import { typesetProof } from '../../src/web/session/proof.ts';
 import { check } from '../support/checkByTests.ts';
 import { library } from '../support/library.ts';
@@ -145,7 +146,9 @@ describe('reportHtml', () => {
   it('embeds the data of the first screen without loss', () => {
     const [, first] = /<script type="application\/json" id="first">(.*?)<\/script>/s.exec(html)!;
     const { version, seed, level, front, survey } = whole;
-    expect(JSON.parse(first)).toEqual(JSON.parse(JSON.stringify({ version, seed, level, front, survey })));
+    expect(JSON.parse(first, unpackRecords)).toEqual(
+      JSON.parse(JSON.stringify({ version, seed, level, front, survey })),
+    );
   });
 
   it('has what the first screen needs before all else', () => {
