@@ -48,6 +48,7 @@ export function define(spec: object): Theorem | undefined {
 export function outcomeOf(spec: object): string {
   const defined = define(spec);
   if (!defined) return 'refused';
-  const { status, failure } = proveClaim(defined, defined.claims[0], SEARCH);
-  return failure === 'unsupported' ? failure : status;
+  const { status, failure, solves } = proveClaim(defined, defined.claims[0], SEARCH);
+  // A finished search has this failure too, if it had to leave out a hypothesis.
+  return failure === 'unsupported' && solves === 0 ? failure : status;
 }
