@@ -21,12 +21,16 @@ const INTRODUCTION = `# Measurements
 
 \`npm run update -- reference\` generates this page from \`bench/measurements.json\`. The time of a single run can differ by a third. The programs of a comparison ran one after the other on the same machine, so ratios are more reliable than times.`;
 
-export const measurementSections = (): string[] => [
-  INTRODUCTION,
-  ...readMeasurements().flatMap(({ title, command, hardware, method, result }) => [
-    `## ${title}`,
-    ...method,
-    result.join('\n'),
-    `- Command: \`${command}\`\n- Hardware: ${hardware}`,
-  ]),
-];
+export function measurementSections(): string[] {
+  const entries = readMeasurements();
+  const usual = entries[0].hardware;
+  return [
+    `${INTRODUCTION} Unless an entry names other hardware, it was measured with ${usual}.`,
+    ...entries.flatMap(({ title, command, hardware, method, result }) => [
+      `## ${title}`,
+      ...method,
+      result.join('\n'),
+      `Command: \`${command}\`${hardware === usual ? '' : `. Hardware: ${hardware}`}.`,
+    ]),
+  ];
+}

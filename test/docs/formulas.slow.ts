@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 import { simulateTestCase } from '../../src/api/experiments/simulateTestCase.ts';
 import { FormulaError } from '../../src/common/errors.ts';
 import { theorem } from '../../src/model/reader/theorem.ts';
-import { formulasIn, tableRows } from './pages.ts';
+import { formulasIn, MORE_EXAMPLES, tableRows } from './pages.ts';
 
-const rowsUnder = tableRows('docs/reference/formulas.md');
+const rowsUnder = tableRows('docs/reference/formulas.md', MORE_EXAMPLES);
 
 const lastValue = (spec: object): number =>
   simulateTestCase(theorem(spec as never), { tight: true }).rows.at(-1)!.claims[0]!.right;

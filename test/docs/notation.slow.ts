@@ -1,9 +1,9 @@
 /** Executes the tables of the reference page on the author's notation. */
 import { expect, it } from 'vitest';
 import { type TheoremJson, theoremFromJson } from '../../src/model/reader/json.ts';
-import { formulasIn, tableRows } from './pages.ts';
+import { formulasIn, MORE_EXAMPLES, tableRows } from './pages.ts';
 
-const rowsUnder = tableRows('docs/reference/notation.md');
+const rowsUnder = tableRows('docs/reference/notation.md', MORE_EXAMPLES);
 
 const readingOf = (spec: Omit<TheoremJson, 'claim'>): string =>
   theoremFromJson({ ...spec, claim: 'f(x_t) \\le f(x_0)' })

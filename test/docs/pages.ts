@@ -45,9 +45,11 @@ export const worstCaseExamples = (): { name: string; text: string; command: stri
     ),
   ].map(([, name, text, command, printed]) => ({ name, text, command, printed }));
 
-/** Returns a function that finds the rows of a page's tables by the first cell of their header. */
-export function tableRows(path: string): (header: string) => string[][] {
-  const tables = read(path)
+/** Returns a function that finds the rows of the pages' tables by the first cell of their header. */
+export function tableRows(...paths: string[]): (header: string) => string[][] {
+  const tables = paths
+    .map(read)
+    .join('\n')
     .match(/(^\|.*\n)+/gm)!
     .map((table) => table.trim().split('\n'))
     .map((lines) => lines.map((line) => line.split(/(?<!\\)\|/).slice(1, -1)))

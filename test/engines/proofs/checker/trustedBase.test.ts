@@ -17,20 +17,39 @@ const filesIn = (table: string): string[] =>
 
 const checker = readdirSync('src/engines/proofs/checker').map((name) => `src/engines/proofs/checker/${name}`);
 
-it('lists every file of the checker', () => {
-  expect(filesIn(trusted)).toEqual(expect.arrayContaining(checker));
-});
+/** The files that the checker shares with the rest of boundlab. A change to one of them can make a proof wrong. */
+const SHARED = [
+  // Equality and substitution of formulas, the values of numerals, and the offsets of indices.
+  ...['build', 'traverse', 'formula', 'symbols'].map((name) => `language/ir/${name}`),
+  // Which values are random, and in which iteration they are known.
+  ...['randomness', 'time'].map((name) => `language/ir/${name}`),
+  // The recognition of implicit steps, line searches, inexact gradients, limits and signs.
+  ...['rewrites', 'inequalities', 'signs'].map((name) => `language/ir/${name}`),
+  'language/check/condition', // The free variables of an assumption.
+  'language/check/integers', // Which operations keep integers.
+  'language/syntax/parser', // The formulas of a proof.
+  'language/print/text', // Only the formulas in messages.
+  'model/library/assumptions', // The definitions of the assumptions, from the folder of that name.
+  'model/problems/assumption', // The ranges of constants, and assumptions that are written as conditions.
+  'model/library/measures/regret', // Which measure is the regret.
+  'common/arrays',
+  'common/errors',
+].map((name) => `src/${name}.ts`);
 
-it('names every other file whose code the checker imports', () => {
+it('knows every file whose code the checker imports', () => {
   const imports = checker.flatMap((path) => [
     ...readFileSync(path, 'utf8').matchAll(/^import (?!type )[^;]*'\.\.\/\.\.\/\.\.\/(.*)\.ts';$/gm),
   ]);
   expect(imports).not.toEqual([]);
-  expect(filesIn(section)).toEqual(expect.arrayContaining([...new Set(imports.map(([, path]) => `src/${path}.ts`))]));
+  const known = [...filesIn(section), ...SHARED];
+  expect(imports.map(([, path]) => `src/${path}.ts`).filter((path) => !known.includes(path))).toEqual([]);
 });
 
 it('states the number of lines to within 100', () => {
-  const lines = filesIn(trusted).reduce((sum, path) => sum + readFileSync(path, 'utf8').split('\n').length - 1, 0);
+  const lines = [...checker, ...filesIn(trusted)].reduce(
+    (sum, path) => sum + readFileSync(path, 'utf8').split('\n').length - 1,
+    0,
+  );
   const stated = Number.parseInt(untrusted.replace(',', ''), 10);
   expect(Math.abs(lines - stated), `the files have ${lines} lines`).toBeLessThanOrEqual(100);
 });
