@@ -1,4 +1,4 @@
-/** Definitions that survey.slow.ts and survey.release.ts share. */
+/** Definitions that survey.slow.ts and survey.robust.ts share. */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

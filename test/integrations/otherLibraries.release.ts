@@ -3,9 +3,10 @@ import { describe, expect, it } from 'vitest';
 import { compareIterates } from '../../src/api/solvers/compareIterates.ts';
 import type { Solver } from '../../src/index.ts';
 import '../../src/vitest.ts';
+import { byTier } from '../support/tiers.ts';
 import { fminConjugateGradient, fminGradientDescent, tensorFlow } from './otherLibraries.ts';
 
-const SEEDS = [1, 2, 3, 4, 5];
+const SEEDS = byTier({ gate: [1], robustness: [1, 2, 3, 4, 5] });
 
 describe('fmin', () => {
   it.each(SEEDS)('meets its bounds although it stops at a small gradient, with the seed %i', (seed) => {

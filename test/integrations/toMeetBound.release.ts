@@ -5,6 +5,7 @@ import { Problem, type Solver, theorem } from '../../src/index.ts';
 import { explainSolver } from '../../src/output/format/iterate.ts';
 import '../../src/vitest.ts';
 import { CONVEX, descent, FORMS, lastOnly, minus, nesterov, stopping } from '../support/solvers.ts';
+import { byTier } from '../support/tiers.ts';
 
 const quick = true;
 const brief = { quick, steps: 10 };
@@ -15,9 +16,10 @@ const reportOf = (...args: Parameters<typeof checkSolver>) => explainSolver(chec
 describe("Nesterov's method", () => {
   const id = 'momentum/nesterov-strongly-convex';
   const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
+  const taken = (gate: number, robustness: number) => seeds.slice(0, byTier({ gate, robustness }));
 
-  it.each([id, 'momentum/nesterov-convex'])('meets %s with five seeds', (name) => {
-    for (const seed of seeds.slice(0, 5)) expect(nesterov()).toMeetBound(name, { seed });
+  it.each([id, 'momentum/nesterov-convex'])('meets %s', (name) => {
+    for (const seed of taken(1, 5)) expect(nesterov()).toMeetBound(name, { seed });
   });
 
   it.each<[string, string, Solver]>([
@@ -29,8 +31,10 @@ describe("Nesterov's method", () => {
       'momentum/nesterov-convex',
       lastOnly(nesterov('the gradient at x')),
     ],
-  ])('fails with %s for at least 19 of 20 seeds', (_, name, solver) => {
-    expect(seeds.filter((seed) => verdictOf(solver, name, { seed }) === 'violated').length).toBeGreaterThanOrEqual(19);
+  ])('fails with %s for at least 95% of the seeds', (_, name, solver) => {
+    const tried = taken(3, 20);
+    const refuting = tried.filter((seed) => verdictOf(solver, name, { seed }) === 'violated');
+    expect(refuting.length).toBeGreaterThanOrEqual(0.95 * tried.length);
   });
 
   const setting = { assumes: ['strongly-convex(mu)', 'smooth(L)'], measure: 'gap' } as const;

@@ -9,6 +9,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest
 import { library } from '../../src/api/handbook.ts';
 import { boundlab } from '../cli/boundlab.ts';
 import { hasChromium, startChromium } from '../support/browser.ts';
+import { byTier, sample } from '../support/tiers.ts';
 import { GO } from './inPage.ts';
 
 vi.setConfig({ testTimeout: 1_200_000 });
@@ -141,7 +142,7 @@ describe.skipIf(!browser)('the runs and controls of the survey’s page', () => 
       }
     await open({ hasEngine: true });
     expect(promises.length).toBeGreaterThan(100);
-    for (const link of promises) {
+    for (const link of byTier({ gate: sample(6, promises), robustness: promises })) {
       await visit(link);
       const stated = (await tightness().locator('p').textContent())!;
       const shown = await page.locator('.stage[aria-busy=false] .verdict').textContent({ timeout: 90_000 });

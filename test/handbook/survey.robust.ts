@@ -1,4 +1,4 @@
-/** The costly cases of survey.slow.ts. */
+/** Repeats the full run of the survey, whose results the page and the manual show. */
 import { expect, it } from 'vitest';
 import { joinResults } from '../../src/api/survey/survey.ts';
 import { WORK_PER_SECOND } from '../../src/common/work.ts';
