@@ -41,7 +41,8 @@ it('knows every file whose code the checker imports', () => {
     ...readFileSync(path, 'utf8').matchAll(/^import (?!type )[^;]*'\.\.\/\.\.\/\.\.\/(.*)\.ts';$/gm),
   ]);
   expect(imports).not.toEqual([]);
-  const known = [...filesIn(section), ...SHARED];
+  // The checker multiplies the factors that this file proposes.
+  const known = [...filesIn(section), ...SHARED, 'src/numerics/exact/factoring.ts'];
   expect(imports.map(([, path]) => `src/${path}.ts`).filter((path) => !known.includes(path))).toEqual([]);
 });
 
