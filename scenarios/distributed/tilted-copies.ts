@@ -14,6 +14,7 @@ import {
   sumObjective,
 } from 'boundlab/functions';
 import { BALANCED_TILTS } from '../shared/formulas.ts';
+import { largestSquare, meanSquare } from '../shared/functions/finiteSum.ts';
 import { balanced } from '../shared/functions/workerMatrices.ts';
 
 /**
@@ -42,7 +43,6 @@ export const tiltedCopies = scenario({
     );
     const slopes = balanced(linearTerms);
     const components = slopes.map((slope) => sumObjective([common, linear(slope)]));
-    const spread = slopes.flat().reduce((total, t) => total + t * t, 0) / slopes.length;
     return {
       dim: start.length,
       start,
@@ -50,7 +50,8 @@ export const tiltedCopies = scenario({
       minimum: 0,
       objective: meanObjective(components),
       components,
-      constants: { n: slopes.length, L: safelyAbove(curvature), zeta2: safelyAbove(spread) },
+      constants: { n: slopes.length, L: safelyAbove(curvature), zeta2: safelyAbove(meanSquare(slopes)) },
+      extraConstants: { largestDissimilarity: safelyAbove(largestSquare(slopes)) },
     };
   },
 });

@@ -17,7 +17,7 @@ import {
   table,
 } from 'boundlab/functions';
 import { pow } from 'boundlab/math';
-import { meanSquare, planted } from '../shared/functions/finiteSum.ts';
+import { largestSquare, meanSquare, planted } from '../shared/functions/finiteSum.ts';
 import { logCosh } from '../shared/functions/logCosh.ts';
 
 const withNegatives = (rows: readonly (readonly number[])[]): number[][] =>
@@ -72,6 +72,7 @@ export const shiftedQuadratics = scenario({
     );
     return {
       ...problem,
+      extraConstants: { largestDissimilarity: roundedUp(largestSquare(linearTerms)) },
       componentMinimum: (A, i) =>
         linearTerms[i].reduce((total, t, j) => A.sub(total, A.div(A.of(t * t), A.of(2 * spectrum[j]))), A.of(0)),
     };

@@ -48,3 +48,7 @@ export function cancelling(linearTerms: readonly (readonly number[])[]): number[
 export function meanSquare(vectors: readonly (readonly number[])[]): number {
   return vectors.flat().reduce((total, x) => total + x * x, 0) / vectors.length;
 }
+
+/** Returns the largest squared norm. */
+export const largestSquare = (vectors: readonly (readonly number[])[]): number =>
+  Math.max(...vectors.map((vector) => meanSquare([vector])));

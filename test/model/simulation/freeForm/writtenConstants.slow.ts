@@ -80,6 +80,7 @@ it.each([
   'sum_i |∇f_i(x)|^4 <= n*G',
   'mean_i |∇f_i(x) - ∇f(x)|^2 <= a*|∇f(x)|^2 + s^2',
   'mean_i |∇f_i(x)|^2 <= a*(f(x) - f*) + b',
+  'max_i |∇f_i(x) - ∇f(x)| <= s',
   '|g(x)|_inf <= R - sqrt(eps)',
   'E[|g(x) - ∇f(x)|^4] <= s^4',
 ])('certifies constants with which %s holds at random points', (text) => {
