@@ -35,7 +35,7 @@ export function hasNoise(parts: readonly Part[], { assumptions }: Library): bool
   );
 }
 
-function withExactGradients(parts: readonly Part[]): readonly Part[] {
+export function withExactGradients(parts: readonly Part[]): readonly Part[] {
   const exact = (part: Expr): Expr | undefined =>
     isQuery(part, 'sample') && !part.of
       ? { ...part, query: 'gradient', of: objectiveNamed('f'), args: [part.args[0]], indexCount: 0 }

@@ -11,6 +11,7 @@ import { isApply, isLiteral, isScalar, isVariable } from '../../../src/language/
 import { formulasOf, mapFormulas, type Part, partsOfKind } from '../../../src/model/definitions/parts.ts';
 import { allClaims } from '../../../src/model/definitions/theorem.ts';
 import { Abbreviations } from '../../../src/output/statement/abbreviations.ts';
+import { hasNoise, withExactGradients } from '../../../src/output/statement/displayedParts.ts';
 import { withoutIdleTerms } from '../../../src/output/statement/idleTerms.ts';
 import { theoremLatex } from '../../../src/output/statement/latex.ts';
 import { statementMarkdown } from '../../../src/output/statement/markdown.ts';
@@ -91,7 +92,9 @@ describe.each(allNames)('%s', (name) => {
       const tested = new Set<string>();
       const lost = allClaims(theorem).flatMap((claim) => {
         // `asComputed.slow.ts` covers the terms that a parameter of 0 or 1 switches off.
-        const parts = withoutIdleTerms(theorem.parts(claim));
+        const stated = withoutIdleTerms(theorem.parts(claim));
+        // An exact gradient has no sample, and so no index of one.
+        const parts = hasNoise(stated, library) ? stated : withExactGradients(stated);
         const shown = (some: readonly Part[]): string =>
           typesetTexts({ ...theorem, parts: () => some }, claim).join('\n');
         const original = shown(parts);

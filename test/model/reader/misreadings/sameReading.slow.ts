@@ -8,7 +8,8 @@ import { SPELLINGS } from '../../../support/spellings.ts';
 import { oneIn } from '../../../support/tiers.ts';
 
 /** A reading repeats some formulas as they were written, such as an assumption in a plain statement. */
-const inPlainSigns = (part: string): string => part.replaceAll('≤', '<=');
+const inPlainSigns = (part: string): string =>
+  part.replaceAll('≤', '<=').replaceAll('−', '-').replaceAll('gradf', '∇f');
 
 /** In LaTeX, its `m = 1` is printed as a condition of each claim, and not as the value of a parameter. */
 const PRINTED_DIFFERENTLY = ['LaTeX second-order/lbfgs-one-pair'];
