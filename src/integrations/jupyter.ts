@@ -9,6 +9,9 @@ interface Kernel {
   broadcast(type: 'display_data' | 'update_display_data', content: object): Promise<void>;
 }
 
+/** One output in several MIME types, of which a viewer shows the richest. */
+type Output = Readonly<Record<string, unknown>>;
+
 function findKernel(): Kernel | undefined {
   try {
     return Reflect.get(globalThis, 'Deno')?.jupyter;
@@ -21,8 +24,7 @@ function findKernel(): Kernel | undefined {
 /** Node.js and Deno print an object by calling its method with this key. */
 export const INSPECT = Symbol.for('nodejs.util.inspect.custom');
 
-/** Sends one output in several MIME types, of which a viewer shows the richest. */
-export function display(where: string, data: Readonly<Record<string, unknown>>, id?: string, isUpdate = false): void {
+function send(where: string, data: Output, id?: string, isUpdate = false): void {
   const kernel = findKernel();
   if (!kernel)
     throw new BoundlabError({
@@ -34,6 +36,18 @@ export function display(where: string, data: Readonly<Record<string, unknown>>, 
     });
   const message = { data, metadata: {}, transient: { display_id: id } };
   void kernel.broadcast(isUpdate ? 'update_display_data' : 'display_data', message);
+}
+
+/** The milliseconds in which the kernel's other thread publishes an output, also on a busy machine. */
+const PUBLISHING = 60;
+
+/**
+ * Shows an output. The kernel may report the end of a cell before the outputs that it has queued, and a viewer then
+ * drops them. Awaiting `broadcast` does not prevent that, so this thread pauses.
+ */
+export function display(...message: Parameters<typeof send>): void {
+  send(...message);
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PUBLISHING);
 }
 
 /** The milliseconds before the bar appears, and between its updates. */
@@ -48,7 +62,7 @@ export function withProgressBar<T>(compute: (control?: Control) => T): T {
   let isShown = false;
   const onProgress: Control['onProgress'] = ({ message, fraction = 0 }) => {
     if (Date.now() < due) return;
-    display('progress', { 'text/html': `<progress value="${fraction}"></progress> ${escaped(message)}` }, id, isShown);
+    send('progress', { 'text/html': `<progress value="${fraction}"></progress> ${escaped(message)}` }, id, isShown);
     due = Date.now() + INTERVAL;
     isShown = true;
   };
