@@ -165,7 +165,7 @@ const [, solverTest] = /```ts nesterov\.test\.ts\n([\s\S]*?)```/.exec(workflow)!
 step('used by the first test of the guide', () => {
   const cwd = makeFolder('optimizer');
   const [installation] = /^npm install .*/m.exec(page('how-to/install.md'))!;
-  const [, correct, wrong] = /replace `(.*?)` by `(.*?)`/.exec(workflow)!;
+  const [, correct, wrong] = /Replace `(.*?)` by `(.*?)`/.exec(workflow)!;
   cpSync(join(folder, 'boundlab.tgz'), join(cwd, 'boundlab-0.tgz'));
   installIn(cwd, `npm init -y && ${installation}`);
   writeFileSync(join(cwd, 'nesterov.test.ts'), solverTest);
