@@ -467,6 +467,7 @@ describe.skipIf(!browser)('the page of a theorem', () => {
       (await page.locator('main math').allTextContents()).join('').replaceAll(/[^\p{L}\d]/gu, '');
     await openWhole(`#/theorem/${ADAM}`, PHONE);
     expect(await page.evaluate(cutOff('main'))).toEqual([]);
+    expect(await page.locator('.cut > math + math').count(), 'pieces that Firefox keeps on one line').toBe(0);
     const pieces = await page.locator('main math').count();
     const narrow = await letters();
     await page.setViewportSize(DESKTOP);

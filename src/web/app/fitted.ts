@@ -99,7 +99,8 @@ function cut(math: MathMLElement): MathMLElement[] {
       part.setAttribute('form', OPENS.test(part.textContent) ? 'prefix' : 'infix');
     pieces.at(-1)!.append(part);
   }
-  math.replaceWith(...pieces);
+  // Firefox does not break a line between two formulas that touch.
+  math.replaceWith(...pieces.flatMap((piece, i) => (i > 0 ? [document.createElement('wbr'), piece] : piece)));
   return pieces;
 }
 
