@@ -11,3 +11,13 @@ it.each(oneIn(2, [2, 4]))(
     expect(check(lemma, { quick: true, seed }).verdict).toBe('holds');
   },
 );
+
+it.each([
+  ['L', '|∇f(u) - ∇f(v)| <= L*|u - v|', 'violated'],
+  ['L', '<∇f(u) - ∇f(v), u - v> <= L*|u - v|^2', 'holds'],
+  ['L', '<∇f(u) - ∇f(v), u - v> <= 0.9*L*|u - v|^2', 'violated'],
+  ['3 L', '<∇f(u) - ∇f(v), u - v> <= 3*L*|u - v|^2', 'holds'],
+])('with the bound %s, %s: %s', (bound, claim, expected) => {
+  const { verdict } = check(theorem({ assumes: [`\\nabla^2 f(u) \\preceq ${bound} I`], claim }), { quick: true });
+  expect(verdict).toBe(expected);
+});

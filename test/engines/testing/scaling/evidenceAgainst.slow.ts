@@ -3,9 +3,18 @@ import { describe, expect, it } from 'vitest';
 import { check, reproduce, theorem } from '../../../../src/index.ts';
 import { CONVEX, descent } from '../../../support/solvers.ts';
 import { oneIn } from '../../../support/tiers.ts';
-import { convex, NESTEROV, NOISE, subgradient, workers } from './evidenceAgainstFixtures.ts';
+import { NOISE, workers } from './evidenceAgainstFixtures.ts';
 
 const GD = 'x+ = x - ∇f(x)/L';
+const NESTEROV = 'x+ = y - ∇f(y)/L; y+ = x+ + k/(k + 3)*(x+ - x)';
+const convex = (method: string, claim: string) => theorem({ assumes: CONVEX, method, claim });
+
+const subgradient = (step: string) =>
+  theorem({
+    assumes: ['convex', 'lipschitz(G)', 'minimizer'],
+    method: `x+ = x - ${step}*∇f(x)`,
+    claim: 'gap <= 300*G*D/sqrt(T) when k = T',
+  });
 
 describe('a ratio that keeps rising', () => {
   it.each(
@@ -21,6 +30,10 @@ describe('a ratio that keeps rising', () => {
     expect(claims[0].reason).toMatch(reason);
     expect(claims[0].growth!.exponent).toBeCloseTo(exponent, 1);
     expect(check(convex(method, `gap = O(${bound.replace(/^[\de]+\*/, '')})`)).order!.status).toBe('grows');
+  });
+
+  it('is not suspected of a true bound with a large term of lower order', () => {
+    expect(check(convex(NESTEROV, 'gap <= 1000*L*D^2/(k + 1)^3 + 4*L*D^2/(k + 1)^2')).verdict).toBe('holds');
   });
 
   it('fails reproduce, although the slope is within its tolerance', () => {
@@ -41,6 +54,14 @@ describe('a test that also passes for a method that does not move', () => {
     const { verdict, claims } = check(theorem({ assumes: [...CONVEX, ...NOISE], method, claim }), { quick: true });
     expect(verdict).toBe('inconclusive');
     expect(claims[0]).toMatchObject({ vacuous: true, reason: expect.stringContaining('does not move') });
+  });
+
+  it('is run longer, where a false bound does not pass', () => {
+    const { passed, claims } = check(subgradient('D/(G*T^2)'), { quick: true });
+    expect(passed).toBe(false);
+    expect(claims[0].reason).toMatch(
+      /fails only after [\d,]{6,} iterations, where repeating the run in high precision/,
+    );
   });
 
   it('is run longer, where a true bound holds', () => {
