@@ -17,10 +17,21 @@ function hashTheorems() {
   return files.map((file) => `${file} ${hashFiles(ROOT, [file]).slice(0, HASH_LENGTH)}`);
 }
 
+const readFile = (): HandbookIndex & { readonly hashes: readonly string[] } => JSON.parse(readFileSync(FILE, 'utf8'));
+
 /** Returns the index, or undefined if a theorem has changed since it was stored. */
 export function readStoredIndex(): HandbookIndex | undefined {
-  const { hashes, ...index } = JSON.parse(readFileSync(FILE, 'utf8'));
+  const { hashes, ...index } = readFile();
   return String(hashes) === String(hashTheorems()) ? index : undefined;
+}
+
+/** Returns the stored entries of the theorems other than `ids`, if only the files of `ids` have changed. */
+export function readOtherEntries(ids: readonly string[]): HandbookIndex | undefined {
+  const { hashes, theorems, terms } = readFile();
+  const changed = new Set(hashes).symmetricDifference(new Set(hashTheorems()));
+  if (!changed.values().every((line) => ids.some((id) => line.startsWith(`theorems/${id}.ts `)))) return undefined;
+  const isOther = ({ id }: { readonly id: string }): boolean => !ids.includes(id);
+  return { theorems: theorems.filter(isOther), terms: terms.filter(isOther) };
 }
 
 /** Writes one entry to a line, so that a diff shows which theorems have changed. */

@@ -9,14 +9,15 @@ import { listEntry } from './listEntry.ts';
 /**
  * Builds the index that `list` reads, so that it need not parse any theorem.
  *
+ * @param known - Entries that are still current. Their theorems are not parsed.
  * @throws DefinitionError if a theorem of the handbook is invalid.
  */
-export function buildIndex(): HandbookIndex {
-  const isCore = (id: string): number => Number(library.theorems[id].tier === 'core');
-  const ids = Object.keys(library.theorems).sort((a, b) => isCore(b) - isCore(a));
+export function buildIndex(known?: HandbookIndex): HandbookIndex {
+  const entries = new Map(known?.theorems.map((entry) => [entry.id, entry]));
+  const terms = new Map(known?.terms.map((entry) => [entry.id, entry]));
+  const theorems = Object.keys(library.theorems)
+    .map((id) => entries.get(id) ?? listEntry(id, library))
+    .sort((a, b) => Number(b.tier === 'core') - Number(a.tier === 'core'));
   const findable = findables(library);
-  return {
-    theorems: ids.map((id) => listEntry(id, library)),
-    terms: ids.map((id) => toIndexEntry(findable(id))),
-  };
+  return { theorems, terms: theorems.map(({ id }) => terms.get(id) ?? toIndexEntry(findable(id))) };
 }
