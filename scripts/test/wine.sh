@@ -16,7 +16,7 @@ drive=$WINEPREFIX/drive_c
 cd "$scratch"
 
 wine winecfg -v win10
-micromamba create -qy -c conda-forge --platform win-64 -p "$drive/node" nodejs=26
+micromamba create -y -c conda-forge --platform win-64 -p "$drive/node" nodejs=26
 
 # esbuild needs one function that Wine 8 lacks.
 printf 'LIBRARY bcryptprimitives.dll\nEXPORTS\nProcessPrng = advapi32.SystemFunction036\n' >exports.def
