@@ -14,6 +14,8 @@ import { parseFormula } from '../../language/check/formula.ts';
 import { apply, literal } from '../../language/ir/build.ts';
 import { isPure, showDimension } from '../../language/ir/dimension.ts';
 import { symbolic } from '../../language/ir/formula.ts';
+import { asInequality } from '../../language/ir/inequalities.ts';
+import { signOf } from '../../language/ir/intervals.ts';
 import type { Expr } from '../../language/ir/nodes.ts';
 import { symbolFor } from '../../language/ir/symbols.ts';
 import { contains, isQuery, mentions } from '../../language/ir/traverse.ts';
@@ -85,6 +87,16 @@ export interface Assumption {
 export function rangeOfConstant({ ranges }: Assumption, symbol: string): Expr {
   const range = ranges?.[symbol];
   return range ? parseFormula(range) : apply('>', [symbolic(symbolFor(symbol)), literal(0)]);
+}
+
+/**
+ * Tests whether the only constant of a class bounds a norm or another size, as the L of smooth(L) does. No problem
+ * satisfies such a definition with a negative constant, so `L ∈ ℝ` adds nothing to the class.
+ */
+export function boundsSize(assumption: Assumption | undefined): boolean {
+  const [constant, another] = assumption?.constants ?? [];
+  const lesser = assumption?.holds && asInequality(assumption.holds[0].holds)?.lesser;
+  return constant?.is === 'upper' && !another && (!lesser || signOf(lesser, new Map()) > 0);
 }
 
 /** Returns the name of an assumption with its constants, such as 'smooth(L)'. */

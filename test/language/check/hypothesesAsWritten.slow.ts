@@ -109,7 +109,10 @@ it.each<[Spec, string]>([
   [{ method: SGD, where: ['E[|g_k - ∇f(x_k)|^2] <= s'] }, 'smooth(L), bounded-variance(s)\n'],
   [{ method: SGD, where: ['<g_k, ∇f(x_k)> >= 0'] }, 'g_k = g(x_k)'],
   [{ method: 'x_{k+1} = x_k - (∇f(x_k) + e_k)/L', where: ['|e_k| <= c'] }, 'smooth(L), bounded-noise(c)\n'],
-  [{ method: SGD, where: ['|E[g_k] - ∇f(x_k)| <= b', 'E[|g_k|^2] <= G^2'] }, 'bounded-second-moment(G)\n'],
+  [
+    { method: SGD, where: ['|E[g_k] - ∇f(x_k)| <= b', 'E[|g_k|^2] <= G^2'] },
+    'bounded-second-moment(G) [by default: b > 0, G > 0]\n',
+  ],
   [
     { where: ['eps > 0'], claim: 'f(x_k) - f* <= eps ⇒ k >= 1' },
     'smooth(L), minimizer, eps in (0, inf) [by default: minimizer]\n',
@@ -163,7 +166,7 @@ it.each<[Spec, string]>([
   [{ claim: tex`\|\nabla f(x_k) \times \nabla f(x_0)\| \le 1` }, 'the cross product'],
   [{ claim: 'gap--gap <= Delta' }, 'it is not clear whether "gap-"'],
   [{ assumes: ['smooth(L)', tex`\nabla^2 f(x^*) \succeq \mu I`] }, 'uses a constant as a vector or a matrix'],
-  [{ assumes: ['smooth(L)', 'strongly-convex(c*L)'], parameters: { c: '[-1, 1/2]' } }, 'must be positive'],
+  [{ assumes: ['smooth(L)', 'strongly-convex(L - 1)'] }, 'must be positive'],
   [{ assumes: [tex`f \in C_L^{2,2}`] }, 'this class of functions is not supported'],
   [{ assumes: ['convex or L-smooth'] }, 'not an assumption that boundlab knows'],
   [{ assumes: ['nonexpansive'], method: tex`x_{k+1} = \frac12 x_k + \frac12 T x_k` }, 'the method applies none'],

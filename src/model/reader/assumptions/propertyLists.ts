@@ -14,6 +14,8 @@ export interface NamedAssumption {
   readonly assumption: Property | string;
   readonly span: Span;
   readonly qualifiers?: Qualifiers;
+  /** Set if the author wrote its definition, and not its name. */
+  readonly isFormula?: true;
   /** The f_i of `each f_i is convex`. */
   readonly component?: NameNode;
   /** The F of `F is convex`, which must be the objective. */

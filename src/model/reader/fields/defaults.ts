@@ -1,6 +1,7 @@
 /**
  * Everything that is assumed although a theorem does not say it. A default applies only if no hypothesis says
- * otherwise, "Read as" marks it, and a strict theorem may use none. docs/reference/notation.md has the same table.
+ * otherwise, "Read as" marks it, and a strict theorem may use only those of `OF_CLASSES`. docs/reference/notation.md
+ * has the same table.
  */
 
 import { DefinitionError } from '../../../common/errors.ts';
@@ -15,6 +16,8 @@ export const DEFAULTS = {
   unbiased: 'A gradient with a sample, such as ∇f(x, ξ), is unbiased.',
   'bounded gradient': 'With a projection, a strongly convex function is Lipschitz only on the feasible set.',
   sign: 'A number that is only limited from above is positive, and a count is at least 1.',
+  range: 'The constants of a formula lie in the range of its class, which for most means that they are positive.',
+  interior: 'If the values of f are Lipschitz on the feasible set, this set has an interior.',
   'asked step size': 'In a question, a step size without conditions is at most 1/L.',
   'standard symbol': 'On the command line, L, mu, G and beta have their usual meaning.',
   'initial value':
@@ -46,8 +49,12 @@ export const isOfMethod = ({ id }: Default): boolean =>
 /** Tests for a default about the problem or the parameters. */
 export const isHypothesis = (applied: Default): boolean => !isOfMethod(applied) && applied.id !== 'horizon';
 
-/** @throws {@link DefinitionError} if there is any default. */
-export function rejectDefaults(defaults: readonly Default[], where: string): void {
+/** These belong to the definition of a class. "Read as" does not state them, and must itself be a strict theorem. */
+export const OF_CLASSES: readonly DefaultId[] = ['range', 'interior'];
+
+/** @throws {@link DefinitionError} if there is any other default. */
+export function rejectDefaults(applied: readonly Default[], where: string): void {
+  const defaults = applied.filter(({ id }) => !OF_CLASSES.includes(id));
   if (defaults.length === 0) return;
   const rules = new Set(defaults.map(({ id }) => DEFAULTS[id]));
   throw new DefinitionError({

@@ -19,7 +19,6 @@ import {
 import type { NamedAssumption } from '../../../language/check/knownNames.ts';
 import type { Key } from '../../../language/check/names.generated.ts';
 import type { BoundCode, Notation } from '../../../language/ir/nodes.ts';
-import type { Recognition } from '../../../language/ir/statement.ts';
 import type { ClaimNode, DefinitionNode, Node, RuleNode } from '../../../language/syntax/ast.ts';
 import type { Source as FormulaSource } from '../../../language/syntax/source.ts';
 import type { CaseInput } from '../../definitions/caseSpec.ts';
@@ -30,6 +29,7 @@ import type { Proof, ProofCase } from '../../definitions/proof.ts';
 import type { Provenance } from '../../definitions/standing.ts';
 import type { Computation } from '../../library/computations/computation.ts';
 import type { Shape } from '../../problems/oracles/matrixShapes.ts';
+import type { StatedAssumption } from '../hypotheses/constantRanges.ts';
 import type { SystemSpec } from '../system/check.ts';
 import type { OwnAssumption } from './customAssumption.ts';
 import type { Default } from './defaults.ts';
@@ -448,7 +448,7 @@ export interface CompleteSpec extends Omit<HandbookSpec<Rules>, 'where' | 'metho
   readonly defaults: readonly Default[];
   /** The assumptions in the author's constants. */
   readonly stated?: readonly string[];
-  readonly recognitions?: readonly Recognition[];
+  readonly statedAssumptions?: readonly StatedAssumption[];
   readonly freeSymbols?: readonly FreeSymbol[];
   readonly conditions?: readonly WrittenCondition[];
   /** The smoothness constant for each step size of the method, or '' if there is none. */

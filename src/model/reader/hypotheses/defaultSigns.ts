@@ -78,7 +78,7 @@ function degreeIn(expr: Expr, symbol: string): number {
 }
 
 /** Such an inequality limits -a like a. The equation `T = 4/eps^2` means the positive root. */
-function isOnlySquared(expr: Expr, symbol: string): boolean {
+export function isOnlySquared(expr: Expr, symbol: string): boolean {
   if (isApply(expr, 'power') && isUseOf(expr.args[0], symbol) && isLiteral(expr.args[1], 2)) return true;
   return !isUseOf(expr, symbol) && expr.args.every((arg) => isOnlySquared(arg, symbol));
 }

@@ -83,7 +83,7 @@ export interface RelationSetting {
   readonly isObjective: (terms: readonly string[]) => boolean;
   /** Tests for a symbol that already has a value, such as a constant of an assumption. */
   readonly isKnown: (name: string) => boolean;
-  /** Tests for a constant of an assumption that is written as a formula. */
+  /** Tests for a constant of an assumption that has a meaning if the constant is negative. */
   readonly isConstant: (name: string) => boolean;
   readonly isFunction: (name: string) => boolean;
 }

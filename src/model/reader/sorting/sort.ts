@@ -26,8 +26,7 @@ import { type FieldName, familyNames, parsedDefinitions } from '../subjects/subj
 import type { SystemSpec } from '../system/check.ts';
 import { Conditions } from './conditions.ts';
 import { Equations, type RelationSetting } from './equations.ts';
-import { constantsOf, type ParsedTheorem, parseTheorem } from './parse.ts';
-import { isPositive } from './testRanges.ts';
+import { constantsOf, type ParsedTheorem, parseTheorem, signedConstantsOf } from './parse.ts';
 
 export interface SortedTheorem {
   readonly spec: TheoremSpec<Rules>;
@@ -78,12 +77,9 @@ export function sortHypotheses(
   const isUsed = (name: string): boolean =>
     [...parsed.lines.nodes, ...parsed.claims, ...parsed.formulas].flatMap(symbolsIn).includes(name) ||
     parsed.declared.includes(name);
-  const isSigned = (name: string): boolean =>
-    Object.hasOwn(parsed.parameters, name) && !isPositive(parsed.parameters[name], at(`parameters.${name}`));
   const constants = new Constants(properties, {
     declared: named,
     isUsed,
-    isSigned,
     time: [roles.counter, roles.horizon],
   });
   const known = [
@@ -98,7 +94,9 @@ export function sortHypotheses(
     variables,
     isVarying,
     counts: properties.filter(({ name }) => name === 'finite-sum').flatMap(constantsOf),
-    isConstant: (name) => [...assumptions, ...qualified].flatMap(constantsOf).includes(name),
+    isConstant: (name) =>
+      [...assumptions, ...qualified].flatMap(constantsOf).includes(name) ||
+      given.flatMap(signedConstantsOf).includes(name),
     claims: parsed.claims,
     usedByClaims: new Set(parsed.claims.flatMap((claim) => allNodes(claim)).flatMap((node) => headOf(node) ?? [])),
     hasOptimum: subject === 'method',

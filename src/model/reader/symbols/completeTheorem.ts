@@ -30,7 +30,6 @@ import { GREEK } from '../../../common/greek.ts';
 import { problemScope } from '../../../language/check/prelude.ts';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
 import { HORIZON, oracleIndices, POINT, sampledComponent } from '../../../language/ir/build.ts';
-import type { Recognition } from '../../../language/ir/statement.ts';
 import { allNodes, type Node } from '../../../language/syntax/ast.ts';
 import { COMMANDS } from '../../../language/syntax/commands.ts';
 import { parseExpression } from '../../../language/syntax/parser.ts';
@@ -39,7 +38,7 @@ import { describeDomain } from '../../definitions/parameterDomains.ts';
 import { consequencesOf, describeProperty, mayBeNoise, type Property } from '../assumptions/assumptions.ts';
 import { Domains, type QualifiedRecognition } from '../assumptions/domains.ts';
 import { isCapability, partsOf, TESTED_LOSSES } from '../assumptions/implied.ts';
-import { namedAssumption } from '../assumptions/namedAssumptions.ts';
+import { isEquivalentOnOpenSets, namedAssumption } from '../assumptions/namedAssumptions.ts';
 import { withEngineTarget } from '../assumptions/oracleRoles.ts';
 import { expectComponents } from '../assumptions/propertyLists.ts';
 import type { Default } from '../fields/defaults.ts';
@@ -54,6 +53,7 @@ import type {
 import { baseOf } from '../formulas/distinctSymbols.ts';
 import { headOf, linksOf, sidesOf } from '../formulas/relations.ts';
 import { excerpt, printed, symbolsIn } from '../formulas/scalars.ts';
+import type { StatedAssumption } from '../hypotheses/constantRanges.ts';
 import { expectInitialNumbers } from '../methodLines/initialParameters.ts';
 import { stepSizesOf } from '../methodLines/stepSizes.ts';
 import { parseDefinitions, parseTrees } from '../methodLines/trees.ts';
@@ -71,7 +71,8 @@ import { expectOneMeaning, unusedSymbols } from './uniqueMeaning.ts';
 /** `ask` fits its formulas for step sizes up to 1/L. */
 const LONGEST_ASKED_STEP = 1;
 
-const ANY_LOSSES: Recognition = {
+const ANY_LOSSES: StatedAssumption = {
+  isFormula: false,
   text: 'of arbitrary losses',
   tested: TESTED_LOSSES.name,
   impliesClassOn: 'nothing',
@@ -139,7 +140,7 @@ export function complete(
   );
   const recognitions = hypotheses.map((assumption) => recognize(sorted, assumption, domains));
   const stated = hypotheses.map((assumption, i) =>
-    `${typeof assumption === 'string' ? assumption : describeProperty(assumption)} ${recognitions[i]?.qualifier ?? ''}`.trim(),
+    `${typeof assumption === 'string' ? assumption : describeProperty(assumption)} ${recognitions[i].qualifier}`.trim(),
   );
   const defaults = hypotheses.flatMap((assumption, i) =>
     typeof assumption !== 'string' && assumption.default ? { id: assumption.default, text: stated[i] } : [],
@@ -153,12 +154,13 @@ export function complete(
     parsedClaims: parsed.parsedClaims.flatMap((claim) => splitChain(claim, sorted)),
     parseClaim: parsed.parseClaim,
     formulas: sorted.stated,
-    recognitions: [
-      ...recognitions.flatMap((recognition, i) => (recognition ? { ...recognition, stated: stated[i] } : [])),
+    statedAssumptions: [
+      ...recognitions.map((recognition, i) => ({ ...recognition, stated: stated[i] })),
       ...(assumptions.includes(TESTED_LOSSES) ? [ANY_LOSSES] : []),
     ],
     defaults: [
       ...defaults,
+      ...(needsInterior(sorted, domains) ? [INTERIOR] : []),
       ...(sorted.defaults ?? []),
       ...equations.roots.map((name): Default => ({ id: 'sign', text: `${name} >= 0` })),
     ],
@@ -249,24 +251,44 @@ function hypothesisFields({ spec, at, parsed, constants, equations, conditions, 
   };
 }
 
-/** Relates an assumption that is a formula, or is restricted to a set, to the class of functions that is tested. */
+/** Relates an assumption to the class of functions that is tested. It may be a formula, or be restricted to a set. */
 function recognize(
   sorted: SortedTheorem,
   assumption: Property | string,
   domains: Domains,
-): (Recognition & QualifiedRecognition) | undefined {
+): StatedAssumption & QualifiedRecognition {
   // A property keeps its list of constants if it is moved to the losses or to the feasible set.
   const identity = (assumption: Property | string) =>
     typeof assumption === 'string' ? assumption : assumption.constants;
   const formula = sorted.formulas.find((other) => identity(other.assumption) === identity(assumption));
   const named = sorted.parsed.named.find((other) => identity(other.assumption) === identity(assumption));
-  const qualifiers = formula ? domains.qualifiersOf(formula) : named?.qualifiers;
-  if (!qualifiers) return undefined;
-  const isText = typeof assumption === 'string';
-  const isOfNoise = !isText && mayBeNoise(assumption);
-  const tested = isText ? namedAssumption(assumption) : sorted.constants.spell(assumption);
-  return { ...domains.recognize(qualifiers, (formula ?? named!).span, isOfNoise), tested };
+  const qualifiers = (formula ? domains.qualifiersOf(formula) : named?.qualifiers) ?? { isOnSet: false };
+  const span = (formula ?? named ?? sorted.lines).span;
+  if (typeof assumption === 'string')
+    return { ...domains.recognize(qualifiers, span, false), tested: namedAssumption(assumption), isFormula: true };
+  return {
+    ...domains.recognize(qualifiers, span, mayBeNoise(assumption)),
+    tested: sorted.constants.spell(withEngineTarget(assumption, sorted.parsed.roles)),
+    isFormula: formula !== undefined || named?.isFormula === true,
+    constants: assumption.constants,
+  };
 }
+
+const INTERIOR: Default = { id: 'interior', text: 'the feasible set has an interior' };
+
+/**
+ * Tests for a formula on the feasible set that defines its class only by a theorem about open sets. On a simplex,
+ * `|f(x) - f(y)| <= G*|x - y|` does not bound the part of the gradient that is normal to the set.
+ */
+const needsInterior = ({ formulas, assumptions }: SortedTheorem, domains: Domains): boolean =>
+  formulas.some((formula) => {
+    const { assumption, condition } = formula;
+    if (typeof assumption === 'string' || !condition || !isEquivalentOnOpenSets(printed(condition))) return false;
+    const isMoved = assumptions.some(
+      (other) => typeof other !== 'string' && other.constants === assumption.constants && other.default,
+    );
+    return isMoved || domains.qualifiersOf(formula)?.isOnSet;
+  });
 
 /** Returns the smoothness constant for each step size of the method, or '' if there is none. */
 function stepSizes(sorted: SortedTheorem): ReadonlyMap<string, string> {

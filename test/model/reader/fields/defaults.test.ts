@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { readingToJson } from '../../../../src/api/theoremJson.ts';
-import { DEFAULTS, type DefaultId } from '../../../../src/model/reader/fields/defaults.ts';
+import { DEFAULTS, type DefaultId, OF_CLASSES } from '../../../../src/model/reader/fields/defaults.ts';
 import { type TheoremJson, theoremFromJson } from '../../../../src/model/reader/json.ts';
 import { readingLines } from '../../../../src/output/format/reading.ts';
 
@@ -42,6 +42,15 @@ const EXAMPLES: Record<DefaultId, [mark: string, changes: Partial<TheoremJson>]>
     { method: PROJECTED, assumes: ['constrained', 'strongly-convex(mu)', 'lipschitz(L)'] },
   ],
   sign: ['eta > 0', { method: FREE_STEP, where: ['eta <= 1/L'] }],
+  range: ['L > 0', { assumes: ['|∇f(x) - ∇f(y)| <= L*|x - y|'] }],
+  interior: [
+    'the feasible set has an interior',
+    {
+      method: 'x+ = proj(x - ∇f(x))',
+      assumes: ['constrained', '|f(x) - f(y)| <= G*|x - y|, ∀ x, y ∈ X'],
+      where: ['G > 0'],
+    },
+  ],
   'asked step size': [
     'eta > 0, eta <= 1/L',
     { method: FREE_STEP, assumes: ['smooth(L)', 'minimizer'], claim: 'gap <= ?' },
@@ -60,7 +69,9 @@ it.each(Object.entries(EXAMPLES))('marks, documents and switches off the default
   const reading = read({ ...BASE, ...changes });
   expect(reading.join('\n')).toContain(`[by default: ${mark}]`);
   expect(reference).toContain(rule);
-  expect(() => read({ ...BASE, ...changes, strict: true })).toThrow(rule);
+  const readStrictly = () => read({ ...BASE, ...changes, strict: true });
+  if (OF_CLASSES.includes(id as DefaultId)) expect(readStrictly()).toEqual(reading);
+  else expect(readStrictly).toThrow(rule);
   const pasted = read(readingToJson(readingLines(reading).join('\n')));
   expect(pasted).toEqual(reading.map((line) => line.replace(` [by default: ${mark}]`, '')));
 });
@@ -72,7 +83,7 @@ it('does not assume that online losses are convex', () => {
     claim: 'regret <= G',
   });
   expect(theorem.reading()[1]).toBe('assuming lipschitz-losses(G)');
-  expect(theorem.statement.recognitions).toMatchObject([{ impliesClassOn: 'nothing', isClassTooSmall: true }]);
+  expect(theorem.statement.recognitions!.at(-1)).toMatchObject({ impliesClassOn: 'nothing', isClassTooSmall: true });
 });
 
 it.each([
