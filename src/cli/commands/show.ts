@@ -5,7 +5,7 @@ import { worstOverBound } from '../../api/tightness.ts';
 import { COLUMNS, plural } from '../../common/layout.ts';
 import { derivationHint } from '../../output/format/proof.ts';
 import { bold, columns, shortNumber, wrapped } from '../../output/format/table.ts';
-import { type ClaimText, claimTexts, pseudocodeText } from '../../output/statement/plainText.ts';
+import { type ClaimText, claimTexts, pseudocodeText, withExactGradientText } from '../../output/statement/plainText.ts';
 import type { Stated } from '../../output/statement/typesetTheorem.ts';
 import type { InlineOptions } from '../arguments/inlineTheorem.ts';
 import { stdout } from '../terminal/streams.ts';
@@ -34,7 +34,7 @@ function formatTheorem(theorem: TheoremDescription, loaded: Stated, verbose = fa
     ...(theorem.summary ? [wrapped(theorem.summary, COLUMNS, '')] : []),
     ...(theorem.notes ? [wrapped(theorem.notes, COLUMNS, '')] : []),
     ...(theorem.expected === 'violated' ? ['This entry records a known false claim, which is marked [false].'] : []),
-    section('Read as', theorem.reading.map(wrapHanging)),
+    section('Read as', withExactGradientText(loaded, theorem.reading).map(wrapHanging)),
     section('Pseudocode', pseudocodeText(loaded).map(wrapHanging)),
     section('Claims', claimTexts(loaded).map(claimLines)),
     section(
@@ -58,7 +58,7 @@ function formatTheorem(theorem: TheoremDescription, loaded: Stated, verbose = fa
     ),
     section('Tested on', scenarioLines(theorem, verbose)),
     section('Worst case (PEP)', worstCaseLines(theorem)),
-    section('Examples that attain the bound', tightLines(theorem)),
+    section('Examples', exampleLines(theorem)),
     section(
       'Mutants (false variants that the tests must refute)',
       // Each test case that attains the bound contributes the same mutant.
@@ -122,10 +122,14 @@ function claimLines({ statement, isFalse, remarks }: ClaimText, index: number): 
   ].join('\n');
 }
 
-function tightLines({ tightCases: tight }: TheoremDescription): string[] {
-  const lines = tight.slice(0, MAX_LISTED_CASES).map(({ command }) => command);
-  return tight.length > MAX_LISTED_CASES
-    ? [...lines, `and ${tight.length - MAX_LISTED_CASES} more; use --json to list them`]
+/** Lists the examples that come nearest to a bound. */
+function exampleLines({ tightCases: examples }: TheoremDescription): string[] {
+  const nearest = examples.toSorted((a, b) => (b.ratio ?? 0) - (a.ratio ?? 0)).slice(0, MAX_LISTED_CASES);
+  const lines = nearest.map(({ command, ratio }) =>
+    ratio === undefined ? command : `largest measured/bound ${shortNumber(ratio, 3)}:\n  ${command}`,
+  );
+  return examples.length > MAX_LISTED_CASES
+    ? [...lines, `and ${examples.length - MAX_LISTED_CASES} more; use --json to list them`]
     : lines;
 }
 

@@ -1,8 +1,11 @@
 /** States an assumption in the symbols of a theorem. */
 
-import { mapCondition } from '../../language/check/condition.ts';
+import { COMPONENT, mapCondition } from '../../language/check/condition.ts';
+import { objectiveNamed } from '../../language/check/oracleFunctions.ts';
+import { reference } from '../../language/ir/build.ts';
 import { symbolic } from '../../language/ir/formula.ts';
 import type { Expr } from '../../language/ir/nodes.ts';
+import { isQuery } from '../../language/ir/traverse.ts';
 import type { Assumption, Requirement } from './assumption.ts';
 import { conditionsLatex, conditionText } from './conditions/print.ts';
 import { withTarget } from './conditions/targets.ts';
@@ -12,6 +15,20 @@ interface StatedAssumption {
   /** Its conditions, if it is defined by any. */
   readonly text?: string;
   readonly latex: string;
+}
+
+/**
+ * Restates an assumption on the noise for a method that samples the gradient of each component. `E[g(x)] = ∇f(x)` would
+ * say that all workers have the same data, and becomes `E[∇f_i(x; ξ)] = ∇f_i(x)`.
+ */
+export function forSampledComponents(assumption: Assumption): Assumption {
+  if (assumption.axis !== 'noise' || !assumption.holds) return assumption;
+  const ofComponent = (part: Expr): Expr | undefined =>
+    isQuery(part, 'sample') && !part.of
+      ? { ...part, of: objectiveNamed('f'), args: [part.args[0], reference(COMPONENT)], indexCount: 0 }
+      : undefined;
+  const holds = assumption.holds.map((condition) => mapCondition(withTarget(condition, 'each'), ofComponent));
+  return { ...assumption, holds };
 }
 
 /** Returns `|∇f_i(x) - ∇f_i(y)| <= M*|x - y|` for `smooth(M)@each`. */

@@ -3,9 +3,11 @@
  */
 
 import { mathText } from '../../common/mathText.ts';
-import { partsOfKind } from '../../model/definitions/parts.ts';
+import { contains, isQuery } from '../../language/ir/traverse.ts';
+import { formulasOf, partsOfKind } from '../../model/definitions/parts.ts';
 import { allClaims } from '../../model/definitions/theorem.ts';
 import { printReading } from '../../model/reader/parts/reading.ts';
+import { hasNoise } from './displayedParts.ts';
 import { creditOf, standingText } from './credit.ts';
 import { type Stated, typesetTheorem } from './typesetTheorem.ts';
 
@@ -36,6 +38,18 @@ export function claimTexts(stated: Stated): ClaimText[] {
     ];
     return { statement: asWritten(printReading(own)[0]), isFalse, remarks: remarks.flatMap((line) => line || []) };
   });
+}
+
+/**
+ * Writes ∇f for the stochastic gradient g in the first line of "Read as", if no claim assumes noise. The engines then
+ * run the method with exact gradients, and the claims may be false for any other g.
+ */
+export function withExactGradientText({ theorem, library }: Stated, reading: readonly string[]): readonly string[] {
+  const steps = partsOfKind(theorem.parts(), 'step').flatMap(formulasOf);
+  const callsG = steps.some((step) => contains(step, (part) => isQuery(part, 'sample') && !part.of));
+  if (!callsG || allClaims(theorem).some((claim) => hasNoise(theorem.parts(claim), library))) return reading;
+  const gradient = `∇${theorem.notation?.objective ?? 'f'}(`;
+  return reading.with(0, reading[0].replace(/\bg(_\w+)?\(/g, gradient));
 }
 
 /** Returns the lines of a method in code, of which "Read as" has only the name. */

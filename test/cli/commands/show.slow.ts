@@ -3,6 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { boundlab, emptyFolder, writeTheorem } from '../boundlab.ts';
 
+const LOCAL_SGD = 'distributed/local-sgd-heterogeneous-convex';
+
 describe('boundlab show', () => {
   it('states claims, assumptions, method, tight case, mutants, and source, without LaTeX', async () => {
     const { status, stdout } = await boundlab(['show', 'gd/convex-last-iterate-exact']);
@@ -57,6 +59,22 @@ describe('boundlab show', () => {
     ];
     const table = JSON.parse((await boundlab(['run', 'gd/convex-last-iterate-exact', ...given])).stdout);
     expect(table.rows.at(-1).claims[0].ratio).toBeCloseTo(1, 12);
+  });
+
+  it('prints how close each example comes to a bound', async () => {
+    expect((await boundlab(['show', 'gd/convex-last-iterate-exact'])).stdout).toContain('largest measured/bound 1:');
+    const { tightCases } = JSON.parse((await boundlab(['show', LOCAL_SGD, '--json'])).stdout);
+    expect(tightCases[0].ratio).toBeLessThan(0.1);
+  });
+
+  it('states the assumptions on the noise with the oracle that the method calls', async () => {
+    expect((await boundlab(['show', LOCAL_SGD])).stdout).toMatch(/past\. E\[∇f_i\(x; ξ\S*\)\] = ∇f_i\(x\)/);
+    expect((await boundlab(['show', 'sgd/pl-constant-step'])).stdout).toContain('E[g(x)] = ∇f(x)');
+  });
+
+  it('prints exact gradients if no noise is assumed', async () => {
+    expect((await boundlab(['show', 'sharpness/smoothout-valley'])).stdout).toContain('x_k - eta*∇f(x_k + a*');
+    expect((await boundlab(['show', 'sgd/pl-constant-step'])).stdout).toContain('x_k - eta*g(x_k)');
   });
 
   it('counts the scenarios, and lists them with --verbose', async () => {

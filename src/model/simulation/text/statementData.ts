@@ -1,11 +1,13 @@
 /**
  * Converts a theorem to the plain data that the commands `show` and `list` and the web page display.
  *
- * A tight case is a test case that attains a bound.
+ * A tight case is an example of the theorem. It need not attain a bound.
  */
 
 import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
+import { sampledComponent } from '../../../language/ir/build.ts';
 import type { Expr } from '../../../language/ir/nodes.ts';
+import { contains } from '../../../language/ir/traverse.ts';
 import { formulaText } from '../../../language/print/formula.ts';
 import { statementTexts } from '../../../language/print/statement.ts';
 import { applyChange } from '../../definitions/applyChange.ts';
@@ -17,11 +19,12 @@ import {
   type Relation,
   type WorstCaseClaim,
 } from '../../definitions/claim.ts';
+import { formulasOf, partsOfKind } from '../../definitions/parts.ts';
 import { type Citation, citation } from '../../definitions/reference.ts';
 import { type Standing, standingOf } from '../../definitions/standing.ts';
 import type { DeclaredCase, Theorem } from '../../definitions/theorem.ts';
-import { isCondition, textsOf } from '../../problems/assumption.ts';
-import { statedAssumption } from '../../problems/statedAssumption.ts';
+import { type Assumption, isCondition, textsOf } from '../../problems/assumption.ts';
+import { forSampledComponents, statedAssumption } from '../../problems/statedAssumption.ts';
 import { resolveDeclaredCase } from '../setup/declaredCase.ts';
 import { describeParameter, hypothesesOf } from '../setup/hypotheses.ts';
 import { candidates, type Library, requirementsOf } from '../setup/registry.ts';
@@ -143,7 +146,7 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
     worstCaseClaims: theorem.worstCaseClaims.map((claim) => ({ ...describe(claim), best: claim.best })),
     asymptoticClaims: theorem.asymptoticClaims.map(describe),
     assumptions: requirementsOf(library, theorem, location).map(({ requirement, assumption }) => {
-      const { definition, text, latex } = statedAssumption(assumption, requirement);
+      const { definition, text, latex } = statedAssumption(assumptionAsCalled(theorem, assumption), requirement);
       const isSelfDescribing = text === undefined || isCondition(requirement.property);
       return {
         text: requirement.text,
@@ -196,6 +199,14 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
       on: casesOf(underTest, on),
     })),
   };
+}
+
+/** States an assumption on the noise with the oracle that the method calls. */
+export function assumptionAsCalled(theorem: Theorem, assumption: Assumption): Assumption {
+  if (assumption.axis !== 'noise') return assumption;
+  const steps = partsOfKind(theorem.parts(), 'step').flatMap(formulasOf);
+  const samplesComponents = steps.some((step) => contains(step, (part) => sampledComponent(part) !== undefined));
+  return samplesComponents ? forSampledComponents(assumption) : assumption;
 }
 
 function horizonText([low, high]: readonly [number, number], { horizon } = DEFAULT_NOTATION): string {
