@@ -68,10 +68,10 @@ export default {
   },
   emptyCells: {
     'strongly-convex': {
-      reason: 'see the PL cell',
+      reason: 'see PL',
       note: 'Strong convexity implies the PL inequality, so the bound of that cell holds here too.',
     },
     generalization: atMinimizer,
-    scaling: { reason: 'see the PL cell', note: 'That cell measures the iterations against the initial gap.' },
+    scaling: { reason: 'see PL', note: 'That cell measures the iterations against the initial gap.' },
   },
 } satisfies MethodRow;

@@ -111,6 +111,7 @@ export default {
       setting: 'non-convex',
       theorem: 'sharpness/entropy-sgd-keeps-moving',
       order: 'step ≳ ε',
+      fullRunOnly: true,
       note: 'a lower bound on the length of a step, which a method without thermal noise violates',
     },
     {

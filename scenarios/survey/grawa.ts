@@ -17,7 +17,6 @@ export default {
   rank: 170,
   methods: [grawa, grawaAtCenter, heterogeneousGrawa],
   noise: 'yes',
-  assumes: 'identical data',
   rule: {
     equations: [
       'x^i_{k+1} = x^i_k - \\eta\\, g_i(x^i_k) - \\alpha (x^i_k - z_k)',
@@ -36,8 +35,8 @@ export default {
       claim: 'pl',
       implied: true,
       order: '(1 − ημ)^k + floor',
+      restriction: 'iid',
       note: 'the penalty grows with n',
-      variant: 'identical data',
       rate: {
         on: on(stronglyConvex, faintNoise, { p: 3, alpha: 0.6, eta: 0.25 }),
         ...upTo(900),
@@ -48,9 +47,9 @@ export default {
       theorem: 'distributed/grawa',
       claim: 'convex',
       order: '1/T^(1/3)',
+      restriction: 'iid',
       law: 'none',
       note: 'the penalty grows with n',
-      variant: 'identical data',
       rate: {
         on: ({ T }) => on(convex, scaledNoise(0.01), { p: 3, alpha: 15 / pow(T, 2 / 3), eta: 'alpha/(2*L)' }),
         ...againstT(64, 16_384),
@@ -62,8 +61,8 @@ export default {
       theorem: 'distributed/grawa',
       claim: 'pl',
       order: '(1 − ημ)^k + floor',
+      restriction: 'iid',
       note: 'the penalty grows with n',
-      variant: 'identical data',
       rate: {
         on: on(pl, faintNoise, { p: 3, alpha: 0.6, eta: 0.25 }),
         ...upTo(200),
@@ -107,8 +106,8 @@ export default {
       theorem: 'distributed/grawa',
       claim: 'nonconvex',
       order: '1/√T',
+      restriction: 'iid',
       note: 'the penalty grows with n',
-      variant: 'identical data',
       rate: {
         on: ({ T }) => on(nonConvex, scaledNoise(0.4), { p: 3, alpha: 16 / Math.sqrt(T), eta: 'alpha/(2*L)' }),
         ...againstT(256, 16_384),
@@ -130,6 +129,8 @@ export default {
       theorem: 'distributed/grawa-one-step',
       after: 'dimlioglu2024',
       order: 'one step',
+      restriction: 'iid',
+      fullRunOnly: true,
       note: 'the paper’s Theorem 2 without its sharp minimum, which no smooth function has; see the errata',
     },
     {

@@ -79,7 +79,7 @@ export default {
     { theorem: 'landscape/deep-linear-flow-rate', after: 'arora2019linear' },
     { theorem: 'landscape/relu-spurious-local-minimum', after: 'yun2019' },
     { theorem: 'landscape/three-layer-linear-non-strict-saddle', after: 'kawaguchi2016' },
-    { theorem: 'landscape/wide-network-no-bad-valley', after: 'venturi2019' },
+    { theorem: 'landscape/wide-network-no-bad-valley', after: 'venturi2019', fullRunOnly: true },
   ],
   findings: [localMinima],
 } satisfies TopicRow;

@@ -4,7 +4,7 @@ import { type MethodRow, on } from 'boundlab/define';
 import { pow, tabulate } from 'boundlab/math';
 import { heterogeneousLocalSgd, localSgd } from 'boundlab/methods';
 import { gaussian, lopsidedSquare, tiltedLopsidedSquares, tiltedQuadratics } from 'boundlab/scenarios';
-import { convex, faintNoise, noise, nonConvex, pl, scaledNoise } from './shared/problems.ts';
+import { convex, faintNoise, noise, nonConvex, pl, scaledNoise, unequal } from './shared/problems.ts';
 import { againstExamples, againstK, againstNT, upTo } from './shared/sweeps.ts';
 
 /** Two workers that pull in opposite directions, from next to the minimizer. */
@@ -24,7 +24,6 @@ export default {
   rank: 180,
   methods: [heterogeneousLocalSgd, localSgd],
   noise: 'yes',
-  assumes: 'identical data',
   rule: {
     equations: [
       'y^i_k = x^i_k - \\eta\\, g_i(x^i_k)',
@@ -32,8 +31,8 @@ export default {
     ],
     explanation:
       'Worker $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$, and $\\eta$ is the step ' +
-      'size. The results $y^i$ of the local steps are averaged every $H$ iterations. In the strongly convex ' +
-      'cell, each worker has its own loss, and the step size decays.',
+      'size. The results $y^i$ of the local steps are averaged every $H$ iterations. Each worker has its own ' +
+      'loss, unless the cell says iid. In the strongly convex cell, the step size decays.',
   },
   cells: {
     'strongly-convex': {
@@ -49,19 +48,20 @@ export default {
       },
     },
     convex: {
-      theorem: 'distributed/local-sgd-identical-convex',
+      theorem: 'distributed/local-sgd-heterogeneous-convex',
       order: '1/√(nT)',
       improvesOn: 'one worker',
-      variant: 'identical data',
+      variant: 'additive noise',
+      note: 'each worker has its own loss, and its noise does not depend on the point',
       rate: {
-        ...againstNT(1, 64, (M, T) => on(convex, scaledNoise(0.3), { H: 2, M, eta: 2 * Math.sqrt(M / T) })),
+        ...againstNT(2, 64, (n, T) => on(unequal.convex(n), scaledNoise(0.3), { H: 2, eta: 1.2 * Math.sqrt(n / T) })),
         yLabel: 'gap of the average',
       },
     },
     pl: {
       theorem: 'distributed/local-sgd-pl',
       order: '(1 − ημ)^k + floor',
-      variant: 'identical data',
+      restriction: 'iid',
       rate: {
         on: on(pl, faintNoise, { H: 4, M: 4, eta: 0.12 }),
         ...upTo(600),
@@ -69,12 +69,16 @@ export default {
       },
     },
     'non-convex': {
-      theorem: 'distributed/local-sgd-identical-nonconvex',
+      theorem: 'distributed/local-sgd-heterogeneous-nonconvex',
+      claim: 'rate',
+      after: 'koloskova2020',
       order: '1/√(nT)',
       improvesOn: 'one worker',
-      variant: 'identical data',
+      variant: 'different data',
       rate: {
-        ...againstNT(1, 32, (M, T) => on(nonConvex, scaledNoise(2.5), { H: 2, M, eta: 0.9 * Math.sqrt(M / T) })),
+        ...againstNT(2, 64, (n, T) =>
+          on(unequal.nonConvex(n), scaledNoise(2.5), { H: 2, eta: 0.9 * Math.sqrt(n / T) }),
+        ),
         yLabel: 'mean squared gradient',
       },
     },
@@ -89,9 +93,9 @@ export default {
     scaling: {
       theorem: 'distributed/local-sgd-identical-convex',
       claim: 'sharp',
-      order: 'floor 1/M',
-      variant: 'identical data',
-      note: 'M workers start at the minimizer, with a fixed step size; on a quadratic, one average at the end would do as well',
+      order: 'floor 1/n',
+      restriction: 'iid',
+      note: 'n workers start at the minimizer, with a fixed step size; on a quadratic, one average at the end would do as well',
       rate: {
         on: on(lopsidedSquare({ curvature: 1, low: 0.25, start: tabulate(32, () => 0) }), noise(1, 32), {
           eta: 0.01,
@@ -110,11 +114,27 @@ export default {
   otherTheorems: [
     {
       setting: 'convex',
-      theorem: 'distributed/local-sgd-heterogeneous-convex',
+      theorem: 'distributed/local-sgd-identical-convex',
       order: '1/√(nT)',
-      restriction: 'variant',
-      variant: 'additive noise',
-      note: 'each worker has its own loss, and its noise does not depend on the point',
+      restriction: 'iid',
+      improvesOn: 'one worker',
+      rateName: 'iid',
+      rate: {
+        ...againstNT(1, 64, (M, T) => on(convex, scaledNoise(0.3), { H: 2, M, eta: 2 * Math.sqrt(M / T) })),
+        yLabel: 'gap of the average',
+      },
+    },
+    {
+      setting: 'non-convex',
+      theorem: 'distributed/local-sgd-identical-nonconvex',
+      order: '1/√(nT)',
+      restriction: 'iid',
+      improvesOn: 'one worker',
+      rateName: 'iid',
+      rate: {
+        ...againstNT(1, 32, (M, T) => on(nonConvex, scaledNoise(2.5), { H: 2, M, eta: 0.9 * Math.sqrt(M / T) })),
+        yLabel: 'mean squared gradient',
+      },
     },
   ],
   sweeps: [

@@ -12,6 +12,7 @@ export default {
   name: 'Spectral normalization',
   group: 'Networks',
   rank: 245,
+  fullRunOnly: true,
   theorems: [{ theorem: 'networks/spectral-normalization' }],
   findings: [
     {

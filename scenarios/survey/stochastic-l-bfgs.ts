@@ -14,6 +14,7 @@ export default {
   name: 'Stoch. L-BFGS',
   group: 'Second order',
   rank: 92,
+  fullRunOnly: true,
   // Each source has its own variant, and neither theorem is tested with the matrices that its source uses.
   methods: [],
   noise: 'yes',

@@ -41,7 +41,7 @@ type Entry = readonly [
 export const METHODS: readonly Entry[] = [
   ['GD', 'gd:non-convex', EXACT, { eta: '1/L' }, 'eta'],
   ['SGD', 'sgd:non-convex', BATCH, {}, 'eta'],
-  ['Momentum', 'heavy-ball:non-convex:other', BATCH, { beta: 0.9 }, 'alpha'],
+  ['Momentum', 'heavy-ball:non-convex', BATCH, { beta: 0.9 }, 'alpha'],
   ['SVRG', 'variance-reduction:non-convex', ROW, { m: 200 }, 'eta'],
   ['AdaGrad', 'adaptive/adagrad-nonconvex', BATCH, {}, 'alpha'],
   ['RMSProp', 'adaptive/rmsprop-nonconvex', BATCH, {}, 'alpha'],
@@ -57,7 +57,7 @@ export const METHODS: readonly Entry[] = [
   ['EASGD', 'easgd:non-convex', BATCH, { p: 4, alpha: 1 / 3 }, 'eta'],
   ['Leader SGD', 'leader-sgd:non-convex', BATCH, { p: 3, lambda: 1 }, 'eta'],
   ['GRAWA', 'grawa:non-convex:nonconvex', BATCH, { p: 3 }, 'eta'],
-  ['Local SGD', 'local-sgd:non-convex', BATCH, { M: 4, H: 2 }, 'eta'],
+  ['Local SGD', 'local-sgd:non-convex:iid', BATCH, { M: 4, H: 2 }, 'eta'],
   ['D-PSGD', 'd-psgd:non-convex', RING, {}, 'eta'],
   ['MATCHA', 'decentralized/matcha', RING, { alpha: 0.5, m: 2 }, 'eta'],
   ['AL-DSGD', 'decentralized/al-dsgd', RING, { omega1: 0.001, omega2: 0.001 }, 'eta'],

@@ -1,7 +1,7 @@
 /** Writes the numbers of theorems, methods and bounds into the sentences of the README. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { HandbookIndex } from '../../src/api/list.ts';
-import { isMethodRow, selectRows } from '../../src/api/survey/rows.ts';
+import { isMethodRow, selectRows, shownRows } from '../../src/api/survey/rows.ts';
 import { isOurs, listSurvey, methodsWithOnlyOurBounds } from '../../src/api/survey/theorems.ts';
 import { runNode } from './steps.ts';
 
@@ -10,12 +10,12 @@ function generatedParts({ theorems }: HandbookIndex): [before: string, value: nu
   const compared = theorems.filter(({ claims, otherClaims }) =>
     [...claims, ...otherClaims].some(({ standing }) => standing?.seen),
   );
-  const cells = listSurvey().filter((claim) => 'principal' in claim);
+  const cells = listSurvey(undefined, true).filter((claim) => 'principal' in claim);
   const count = (kind: string): number => cells.filter(({ standing }) => standing === kind).length;
   return [
     ['It includes', theorems.length, 'theorems'],
     ['decentralized SGD.', compared.length, 'of them have'],
-    ['measures the rates of', selectRows([]).filter(isMethodRow).length, 'methods'],
+    ['measures the rates of', shownRows(selectRows([]), true).filter(isMethodRow).length, 'methods'],
     ['Of the', cells.length, 'bounds in the grid'],
     ['in the grid,', count('published'), 'are published'],
     ['quotation of it. Another', count('attributed'), 'are attributed'],

@@ -1,5 +1,6 @@
 /** The use case `show`: the statement of a theorem, with a few of its worst cases. */
 
+import { maxOf } from '../common/arrays.ts';
 import { type Control, reporter } from '../common/control.ts';
 import { BoundlabError } from '../common/errors.ts';
 import { mathText } from '../common/mathText.ts';
@@ -50,7 +51,7 @@ function measureExample(underTest: TheoremUnderTest, example: DeclaredCase): num
     const ratios = results
       .filter(({ claim }) => theorem.claims[claim].is !== '=')
       .flatMap(({ tallies }) => [...tallies.values()].map(({ maxRatio }) => maxRatio));
-    const largest = Math.max(...ratios);
+    const largest = maxOf(ratios);
     return largest > 0 && Number.isFinite(largest) ? largest : undefined;
   } catch (error) {
     // `check` reports an example that cannot be run.
@@ -100,7 +101,10 @@ export function show<Id extends string>(
     })),
     sources: statement.sources.map(({ work, ...citation }) => ({ ...citation, reference: work })),
     tightCases: statement.tightCases.map((testCase, i) => ({
- ...testCase, command: runLine(displayName, testCase), ratio: measureExample(underTest, theorem.tight[i]) })),
+      ...testCase,
+      command: runLine(displayName, testCase),
+      ratio: measureExample(underTest, theorem.tight[i]),
+    })),
     ...(isQuestion(theorem)
       ? { worstCases: [], whyNoWorstCases: 'the theorem has a ?, which `boundlab ask` answers' }
       : previewWorstCases(underTest)),

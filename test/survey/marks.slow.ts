@@ -13,7 +13,8 @@ import { wolfeBfgs } from '../../src/methods.ts';
 import type { MethodPosition, Restriction, SurveySetting } from '../../src/model/definitions/surveyPosition.ts';
 import type { Theorem } from '../../src/model/definitions/theorem.ts';
 import type { MethodRow } from '../../src/model/reader/fields/surveyRow.ts';
-import { formatOverview, formatRowDetails } from '../../src/output/format/surveyRowText.ts';
+import { formatOverviewEnd, formatOverviewRow } from '../../src/output/format/surveyOverview.ts';
+import { formatRowDetails } from '../../src/output/format/surveyRowText.ts';
 import { library } from '../support/library.ts';
 import { itInSuite, selectedRows } from '../support/selection.ts';
 
@@ -24,11 +25,15 @@ const STANDING = [
   ...['doubly-stochastic', 'mixing', 'expected-mixing', 'dissimilarity'],
 ];
 
-/** Bounded gradients, a projection and a Lipschitz Hessian get no word in the overview, but `variant` names them. */
+/**
+ * Bounded gradients, a projection, a Lipschitz Hessian and additive noise get no word in the overview, but `variant`
+ * names them.
+ */
 const TEXTBOOK = [
   ...['lipschitz', 'bounded-second-moment', 'surely-bounded-gradient', 'coordinate-lipschitz-losses'],
   ...['constrained', 'bounded-set', 'box', 'online-losses'],
   ...['twice-differentiable', 'hessian-lipschitz', 'regularizable', 'sublevel-radius'],
+  'additive-noise',
 ];
 
 const CLASSES: Readonly<Record<SurveySetting, readonly string[]>> = {
@@ -46,7 +51,6 @@ const OF_ASSUMPTION: Readonly<Record<string, Restriction>> = {
   isotropic: 'quadratics',
   'nondegenerate-minimizer': 'locally',
   'same-noise': 'variant',
-  'additive-noise': 'variant',
 };
 
 /** A theorem with its own problem has no assumption from which to read its class. It is about one model, or is here. */
@@ -112,7 +116,9 @@ function wordOfGeneralization(place: Place): Restriction | undefined {
 
 /** Derives the first way in which a claim says something else than its row and its column. */
 function deriveWord(place: Place): string | undefined {
-  const { theorem, further, noise } = readClaim(place);
+  const { theorem, assumed, further, noise } = readClaim(place);
+  // Its computation runs the method of each row that lists it.
+  if (place.theorem === 'adaptive/overfitting') return undefined;
   if (place.order === 'can fail') return isOwnMethod(place) ? wordOfFailure(place) : 'variant';
   const ofClass = further.filter((property) => !TEXTBOOK.includes(property));
   const known = ofClass.map((property) => OF_ASSUMPTION[property]).find(Boolean);
@@ -124,9 +130,15 @@ function deriveWord(place: Place): string | undefined {
   const { gamma } = theorem.parameters;
   const isLargeScope = gamma?.kind === 'range' && String(freeSymbols(gamma.low)) === 'L';
   if (isLargeScope && evaluate(gamma.low, { L: 1 }) === 3) return 'γ ≥ 3L';
-  const hasOtherNoise = noise !== (surveyRows[place.method] as MethodRow).noise;
-  return ofClass[0] ?? (hasOtherNoise ? (noise === 'no' ? 'no noise' : 'variant') : undefined);
+  if (ofClass.length > 0) return ofClass[0];
+  const row = surveyRows[place.method] as MethodRow;
+  if (noise !== row.noise) return noise === 'no' ? 'no noise' : 'variant';
+  const hasOneLoss = row.group === surveyRows.easgd.group && !assumed.includes('finite-sum');
+  return hasOneLoss ? 'iid' : undefined;
 }
+
+/** Every bound restricts its parameters, and one for non-convex losses also holds for convex ones. */
+const CHANGES_NO_CONCLUSION: readonly Restriction[] = ['γ ≥ 3L', 'non-convex'];
 
 describe.each(selectedRows.filter(isMethodRow))('the row %s', (row) => {
   const cells = listCells([row]);
@@ -141,29 +153,29 @@ describe.each(selectedRows.filter(isMethodRow))('the row %s', (row) => {
   });
 
   it('prints the word of each cell, in the overview and in its details', () => {
-    const [name, ...printed] = formatOverview([row], []).split('\n')[1].split('…');
+    const overview = { methods: [row], quick: false };
+    const line = formatOverviewRow(overview, row, []).split('\n').at(-1)!;
+    const [name, ...printed] = [...line.split('…'), formatOverviewEnd(overview, []).split('\n')[1]];
     const details = formatRowDetails(row, [], 120).split('\n');
-    for (const [i, { setting, restriction }] of cells.entries()) {
-      if (!restriction) continue;
-      expect(details.find((line) => line.startsWith(`  ${setting} `))).toContain(`(${restriction})`);
-      // An abbreviation keeps the first three letters.
-      const place = name.includes(' var') ? name : printed[i];
-      if (setting !== 'scaling') expect(place, setting).toContain(restriction.slice(0, 3));
-    }
+    for (const { setting, restriction } of cells.filter(({ restriction }) => restriction))
+      expect(details.find((text) => text.startsWith(`  ${setting} `))).toContain(`(${restriction})`);
+    const inOverview = cells.filter(({ setting, implied }) => setting !== 'scaling' && !implied);
+    for (const [i, { setting, restriction }] of inOverview.entries())
+      if (restriction && !CHANGES_NO_CONCLUSION.includes(restriction))
+        expect(name.includes(' variant') ? name : printed[i], setting).toContain(restriction);
   });
 
   it('has the assumption of its rates in its name', () => {
     const rates = cells.filter(({ setting }) => setting !== 'generalization' && setting !== 'scaling').map(readClaim);
-    const hasOneLoss = ({ assumed }: (typeof rates)[number]): boolean =>
-      surveyRows[row].group === surveyRows.easgd.group && !assumed.includes('finite-sum');
     const needsHessian = rates.length > 1 && rates.every(({ assumed }) => assumed.includes('hessian-lipschitz'));
-    const needed = rates.some(hasOneLoss) ? 'identical data' : needsHessian ? 'Lipschitz Hessian' : undefined;
+    const needed = needsHessian ? 'Lipschitz Hessian' : undefined;
     expect((surveyRows[row] as MethodRow).assumes, 'Correct `assumes`.').toBe(needed);
-    expect(formatOverview([row], []).split('\n')[1].includes(', iid')).toBe(needed === 'identical data');
   });
 
   it('names the variant or the further hypothesis of each cell', () => {
-    const isRestricted = (cell: GridCell) => cell.restriction || readClaim(cell).further.length > 0;
+    // The word iid says all that there is to say.
+    const isRestricted = (cell: GridCell) =>
+      (cell.restriction ?? 'iid') !== 'iid' || readClaim(cell).further.length > 0;
     const unnamed = cells.filter((cell) => isRestricted(cell) && !cell.variant).map(({ setting }) => setting);
     expect(unnamed, `${unnamed}: Add a \`variant\`.`).toEqual([]);
   });
@@ -174,7 +186,7 @@ describe.each(selectedRows.filter(isMethodRow))('the row %s', (row) => {
         ({ order, setting }) => order === 'can fail' && cells.find((cell) => cell.setting === setting)!.order !== order,
       )
       .map(({ id }) => id);
-    // With other parameters, the same method has a rate on the whole class. The legend and the cell name the cycle.
+    // With other parameters, the same method has a rate on the whole class. The cell names the cycle.
     const expected = row === 'heavy-ball' ? ['momentum/heavy-ball-counterexample'] : [];
     expect(hidden, 'Move the counterexample to `cells`, and the rate to `otherTheorems`.').toEqual(expected);
   });
@@ -201,11 +213,4 @@ itInSuite.each([
   ['gd', 'non-convex', 'gd/pl-linear', 'pl'],
 ] as const)('finds that %s, %s needs a word for %s', (method, setting, theorem, word) => {
   expect(deriveWord({ method, setting, theorem })).toBe(word);
-});
-
-itInSuite('names in the legend the rows whose gradients are exact', () => {
-  const exact = selectedRows.filter((row) => (surveyRows[row] as MethodRow).noise === 'no');
-  expect(String(exact), 'Update the legend in surveyRowText.ts.').toBe(
-    'gd,momentum,conjugate-gradient,barzilai-borwein,newton,cubic-newton,bfgs,l-bfgs,natural-gradient',
-  );
 });

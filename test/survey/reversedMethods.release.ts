@@ -33,7 +33,7 @@ function withImplementation<T>(method: Method, init: Method['init'], run: () => 
 
 /** Runs a task of the main command. A rejected proof does not count, since it only shows that the rule is hidden. */
 function refutesConvergence(row: string, task: string): boolean {
-  const { entries, tests } = runSurveyTask(task, { rows: [row], quick: true });
+  const { entries, tests } = runSurveyTask(task, { rows: [row], quick: !surveyRows[row].fullRunOnly });
   const hasCounterexample = tests!.verdict.claims.some(({ verdict }) => verdict === 'violated');
   const failed = entries.filter((line) => surveyOutcome(line) === 'violated');
   return hasCounterexample && failed.some((line) => !('experiment' in line) && isOnConvergence(line));
@@ -51,7 +51,8 @@ it.each(named)('fails a convergence cell of %s if the step of "%s" is reversed',
     .map(({ id }) => id);
   // This also parses the theorems, which must happen while the update rule is visible.
   const own = ids.filter((id) => library.theorems[id].method === method);
-  const tasks = [...new Set([...own, ...ids])].filter((id) => listSurveyTasks([row], true).includes(id));
+  const run = listSurveyTasks([row], !surveyRows[row].fullRunOnly);
+  const tasks = [...new Set([...own, ...ids])].filter((id) => run.includes(id));
 
   const { init } = method;
   const reversed = withStep(method, MUTANTS.uphill).init;

@@ -173,7 +173,7 @@ describe.skipIf(!browser)('the states of a cell', () => {
     ['newton', 0, /inconclusive/],
     ['cubic-newton', 1, /Lipschitz Hessian.*Nesterov 2018 tested/],
     ['cubic-newton', 2, /Δ0\.25/],
-    ['cubic-newton', 3, /no rate measured.*passes even at rest$/],
+    ['cubic-newton', 3, /no rate measured.*vacuous in the tested range$/],
     ['al-dsgd', 0, /measured.*ours proved by machine same theorem as for PL$/],
     ['al-dsgd', 1, /variant: fixed graph.*as for D-PSGD/],
   ])('says in words: %s, column %i, %s', async (row, column, expected) => {
@@ -223,7 +223,6 @@ describe.skipIf(!browser)('the states of a cell', () => {
 
   it.each([
     ['gd', 3, 'A stored rate: GD, non-convex'],
-    ['al-dsgd', 0, 'The measured rate: AL-DSGD, strongly convex'],
     ['al-dsgd', 2, 'The measured rate: AL-DSGD, PL'],
   ])('opens %s, column %i, with "%s"', async (row, column, heading) => {
     await open('states.html');

@@ -1,4 +1,5 @@
 import { on, theorem } from 'boundlab/define';
+import { heterogeneousLocalSgd } from 'boundlab/methods';
 import { gaussian, noNoise, tiltedCopies } from 'boundlab/scenarios';
 import { withinRound } from './shared/rounds.ts';
 
@@ -16,7 +17,7 @@ export default theorem({
     'unbiased',
     'bounded-variance(sigma2)',
   ],
-  method: ['y_i = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i y_i', 'x_i+ = x+ if mod(k + 1, H) = 0 else y_i'],
+  method: heterogeneousLocalSgd,
   parameters: { H: '1..inf' },
   where: ['0 < eta <= 1/L', 'drift = ((eta*L*sqrt((H - 1)*sigma2) + sqrt(zeta2))*(1 + eta*L)^(H - 1) - sqrt(zeta2))^2'],
   symbols: {

@@ -2,7 +2,7 @@ import { on, theorem } from 'boundlab/define';
 import { rows } from 'boundlab/math';
 
 export default theorem({
-  title: 'Wide networks have no spurious valleys',
+  title: 'Wide networks: a path to zero loss in the output layer',
   summary:
     'If the hidden features of the $n$ examples are linearly independent, a straight path in the output ' +
     'weights decreases the squared loss monotonically to 0',

@@ -11,9 +11,9 @@ import { findRow, type GridCell, isMethodRow, listRates, selectRows } from '../s
  */
 export type CellName = `${string}:${string}`;
 
-/** A further rate below a cell also has the name of its claim, or 'other'. */
-export const nameCell = ({ method, setting, principal, claim = 'other' }: GridCell): string =>
-  [method, setting, ...(principal ? [] : [claim.replaceAll(' ', '-')])].join(':');
+/** A further rate below a cell also has its own name, that of its claim, or 'other'. */
+export const nameCell = ({ method, setting, principal, claim = 'other', rateName = claim }: GridCell): string =>
+  [method, setting, ...(principal ? [] : [rateName.replaceAll(' ', '-')])].join(':');
 
 export const isCellName = (name: unknown): name is CellName =>
   typeof name === 'string' &&

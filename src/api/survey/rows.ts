@@ -9,6 +9,14 @@ export { surveyRows };
 
 const ROWS = Object.keys(surveyRows).sort((a, b) => surveyRows[a].rank - surveyRows[b].rank);
 
+/** Returns the rows that a run shows. The quick run, or first look, omits some. */
+export const shownRows = (rows: readonly string[], quick = false): string[] =>
+  rows.filter((row) => !quick || !surveyRows[row].fullRunOnly);
+
+/** Tests whether the first look includes a claim. */
+export const isInFirstLook = (claim: SurveyPosition | GridCell): boolean =>
+  !claim.fullRunOnly && !('implied' in claim) && !surveyRows[rowOf(claim)].fullRunOnly;
+
 export const isMethodRow = (row: string): boolean => 'cells' in surveyRows[row];
 
 export const rowOf = (position: { readonly method: string } | { readonly topic: string }): string =>
@@ -70,15 +78,19 @@ export const listCells = (rows: readonly string[] = ROWS): GridCell[] =>
 export const listRates = (rows: readonly string[] = ROWS): GridCell[] =>
   listCellClaims(rows).filter(({ rate }) => rate);
 
-export const cellPosition = ({ theorem, rate: _, ...cell }: GridCell): SurveyPosition => ({ ...cell, id: theorem });
+export const cellPosition = ({ theorem, rate: _rate, rateName: _name, ...cell }: GridCell): SurveyPosition => ({
+  ...cell,
+  id: theorem,
+});
 
-/** Lists the claims of some methods and topics. */
-export function listPositions(rows: readonly string[] = ROWS): SurveyPosition[] {
-  return rows.flatMap((key): SurveyPosition[] => {
+/** Lists the claims of some methods and topics, or those of their first look. */
+export function listPositions(rows: readonly string[] = ROWS, quick = false): SurveyPosition[] {
+  const positions = rows.flatMap((key): SurveyPosition[] => {
     const row = surveyRows[key];
     if ('theorems' in row) return row.theorems.map(({ theorem, ...entry }) => ({ topic: key, ...entry, id: theorem }));
     return listCellClaims([key]).map(cellPosition);
   });
+  return quick ? positions.filter(isInFirstLook) : positions;
 }
 
 export function listFindings(row: string, { width = 64, depth = 32 }: Partial<NetworkSize> = {}): Finding[] {

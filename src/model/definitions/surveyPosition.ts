@@ -21,6 +21,7 @@ export const RESTRICTIONS = {
   'one model': 'it is only for one model or family of losses',
   locally: 'it holds only near a minimizer',
   'no noise': 'it needs exact gradients, although the method is stochastic',
+  iid: 'it needs the same data on all workers',
   'γ ≥ 3L': 'it needs a larger scope than Entropy-SGD has in practice',
   'Polyak’s β': 'the counterexample has the step size and the momentum that are best on quadratics',
   'strongly convex': 'the bound on generalization needs strongly convex losses',
@@ -39,13 +40,16 @@ export interface RowClaim {
   readonly after?: string;
   /** A restriction that the reader of the survey must know, such as 'near the minimizer'. */
   readonly note?: string;
+  /** Set if few readers look for the claim. The first look omits it, and `--full` or the name of its row runs it. */
+  readonly fullRunOnly?: true;
 }
 
 /** A claim in a cell of the grid. */
 export interface CellClaim extends RowClaim {
   /**
    * The order of the bound in the theorem's symbols, such as '1/√(nT)' or '(1 − ημ)^k + floor'. A letter c that the
-   * theorem lacks is a constant. The overview omits what follows a comma, as in '1/√k, average regret'.
+   * theorem lacks is a constant. Whatever the theorem calls them, the workers are n and the batch size is b. The
+   * overview omits what follows a comma, as in '1/√k, average regret'.
    */
   readonly order: string;
   /**
@@ -61,7 +65,10 @@ export interface CellClaim extends RowClaim {
   readonly improvesOn?: string;
   /** The word after the order, without which row, column and order would mislead. */
   readonly restriction?: Restriction;
-  /** Set in a strongly convex cell that repeats the claim for the PL inequality, which strong convexity implies. */
+  /**
+   * Set in a strongly convex cell that repeats the claim for the PL inequality, which strong convexity implies. The
+   * tables point to the PL cell, and the first look omits the experiment.
+   */
   readonly implied?: true;
 }
 

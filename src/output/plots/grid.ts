@@ -36,7 +36,7 @@ const serif = { 'font-family': SERIF };
 
 function cellSvg([theorem]: readonly GridTheorem[], absence?: Absence): string {
   const height = PLOT_SCALE * CELL_PLOT.height;
-  if (!theorem)
+  if (absence || !theorem)
     return text(absence?.heading ?? '', SIZE.column / 2 - 8, 44 + height / 2, 13, {
       ...muted,
       'text-anchor': 'middle',
@@ -46,7 +46,7 @@ function cellSvg([theorem]: readonly GridTheorem[], absence?: Absence): string {
     text(order, 0, 17, 15, serif),
     text(variant, 0, 34, 13, muted),
     at(0, 42, element('g', { transform: `scale(${PLOT_SCALE})` }, drawCell(theorem).plot)),
-    text(rate?.vacuousInRun ? 'vacuous in this run' : '', 0, height + 58, 13, muted),
+    text(rate?.vacuousInRun || rate?.second ? drawCell(theorem).remark! : '', 0, height + 58, 13, muted),
   ].join('');
 }
 

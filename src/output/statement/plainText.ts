@@ -7,8 +7,8 @@ import { contains, isQuery } from '../../language/ir/traverse.ts';
 import { formulasOf, partsOfKind } from '../../model/definitions/parts.ts';
 import { allClaims } from '../../model/definitions/theorem.ts';
 import { printReading } from '../../model/reader/parts/reading.ts';
-import { hasNoise } from './displayedParts.ts';
 import { creditOf, standingText } from './credit.ts';
+import { hasNoise } from './displayedParts.ts';
 import { type Stated, typesetTheorem } from './typesetTheorem.ts';
 
 export interface ClaimText {

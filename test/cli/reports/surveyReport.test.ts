@@ -101,11 +101,17 @@ const FAILED = [
   finding('local-sgd', 'Averaging removes the drift', { status: 'bound exceeded', reason: 'at k = 8 the gap is 2' }),
 ];
 
-function print(rows: string[], lines: SurveyLine[], { columns, left = 0 }: { columns?: number; left?: number } = {}) {
+interface PrintOptions {
+  readonly columns?: number;
+  readonly left?: number;
+  readonly quick?: boolean;
+}
+
+function print(rows: string[], lines: SurveyLine[], { columns, left = 0, quick }: PrintOptions = {}) {
   let text = '';
   const stream = { columns, write: (part: string) => (text += part) };
   const status = writingTo({ stdout: stream, stderr: stream }, () => {
-    const report = new SurveyReport(rows);
+    const report = new SurveyReport(rows, false, quick);
     const tasks = listSurveyTasks(rows);
     // Each finding needs a task of its own.
     const groups = [
@@ -132,22 +138,40 @@ it.each([
 
 it('prints the whole survey on one screen, of which the README shows a part', () => {
   const rows = selectRows([]);
-  const stored = listPositions().map((position) => ({
+  const stored = listPositions(rows, true).map((position) => ({
     ...position,
     ...storedResults.cells[surveyKey(position)],
     seed: 1,
   }));
-  const lines = print(rows, stored as SurveyLine[]).text.split('\n');
+  const lines = print(rows, stored as SurveyLine[], { quick: true }).text.split('\n');
   // A new method adds its own line. Nothing else may grow.
-  expect(lines.length - rows.filter(isMethodRow).length).toBeLessThanOrEqual(16);
+  const ofEveryRun = lines.filter((line) => !line.startsWith('Omitted'));
+  expect(ofEveryRun.length - rows.filter(isMethodRow).length).toBeLessThanOrEqual(16);
   expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(100);
-  const [, excerpt] = /```text\n( +strongly convex .*?)\n```/s.exec(read('README.md'))!;
+  const [, excerpt] = /```text\n(Upper bounds .*?)\n```/s.exec(read('README.md'))!;
   expect(lines).toEqual(expect.arrayContaining(excerpt.split('\n').filter((line) => line !== '...')));
 });
 
 it('marks a cell as failed in the overview if only its property test fails', () => {
   const { text } = print(selectRows([]), [cell('sgd', 'pl', sublinear, { verdict: 'violated' })]);
-  expect(text).toMatch(/^SGD +… linear† +… 1\/√T +✗ linear† /m);
+  expect(text).toMatch(/^SGD +see PL +… 1\/√T +✗ linear\+floor /m);
+});
+
+it('shows minor rows and cells in the overview only after a full run', () => {
+  const overview = (quick: boolean): string => print(selectRows([]), [], { quick }).text;
+  expect(overview(false)).toMatch(/^Barzilai/m);
+  expect(overview(true)).not.toMatch(/^Barzilai/m);
+  expect(overview(false)).toMatch(/^BFGS .*variant/m);
+  expect(overview(true)).not.toMatch(/^BFGS .*variant/m);
+});
+
+it.each([
+  ['barzilai-borwein', 'gd/barzilai-borwein-cycle'],
+  ['adam', 'stability/adam-sampling'],
+  ['quantization', 'model-compression/quantization-ldl-rounding'],
+])('leaves a minor theorem of %s to the full run', (row, id) => {
+  expect(listSurveyTasks([row])).toContain(id);
+  expect(listSurveyTasks([row], true)).not.toContain(id);
 });
 
 it('reports a failure on scaling below the overview, which lacks that column', () => {
@@ -162,11 +186,11 @@ it('prints a row of the overview when its tasks have ended, and says what a quic
   writingTo({ stdout: stream, stderr: stream }, () => {
     const report = new SurveyReport(selectRows([]), false, true);
     report.add({ id: 'rates/gd', entries: [cell('gd', 'convex', sublinear)] } as unknown as SurveyResult);
-    report.printRows(new Set(['rates/sgd']));
-    expect(text).toMatch(/^ +strongly convex .*\nGD .*✓ 1\/k.*\n$/);
+    report.printRows(new Set(['rates/momentum']));
+    expect(text).toMatch(/^Upper bounds.*\n +strongly convex .*\nWith exact.*\nGD .*✓ 1\/T.*\n$/);
     report.finish(0);
   });
-  expect(text).toMatch(/^Omitted +comparisons of methods and searches/m);
+  expect(text).toMatch(/^Omitted +comparisons, searches/m);
 });
 
 it('prints 80 columns into a file', () => {

@@ -43,9 +43,11 @@ it.each([
     { rate: { ...rate, loose: 'the bound ends at 2 times the initial error', vacuousInRun: true } },
   ],
   ['loose', { rate: { ...rate, loose: 'the bound ends 300 times above the curve' } }],
-  ['weak test', { vacuous: true }],
+  ['vacuous in the tested range', { vacuous: true }],
   ['1/k (no noise)', { restriction: 'no noise' }],
   ['quadratics', { variant: 'quadratics' }],
+  ['full run only', { fullRunOnly: true }],
+  ['ours, after', { origin: 'ours', credit: 'after Doe 2020' }],
   ['stored', { stored: true }],
 ])('shows "%s" in a cell only where it applies', (text, changes) => {
   const html = (some: object): string => cellHtml(tableWith(some).methods[0].cells[1], () => undefined);

@@ -54,6 +54,8 @@ export interface NetworkSize {
 export interface SurveyCell extends CellTheorem {
   /** The experiment that measures its rate, on a problem of the cell's class. */
   readonly rate?: LabeledExperiment;
+  /** For a further rate: the end of its name, as in 'local-sgd:convex:iid'. Default: `claim`, or else 'other'. */
+  readonly rateName?: string;
 }
 
 /** The reason why a cell has no theorem. @experimental */
@@ -75,6 +77,8 @@ interface Row {
   readonly group: string;
   /** The rows are sorted by this number. */
   readonly rank: number;
+  /** Set if few readers look for the row. The first look omits it, and `--full` or its name runs it. */
+  readonly fullRunOnly?: true;
   readonly findings?: readonly (Finding | ((size: NetworkSize) => Finding))[];
   /** Further experiments, such as a sweep over the delay. `reproduce` runs them, and the survey does not. */
   readonly sweeps?: readonly SurveyExperiment[];
@@ -96,7 +100,7 @@ export interface MethodRow extends Row {
   /** Whether the gradients are noisy, or sampled from a finite 'sum'. A claim that has less says 'no noise'. */
   readonly noise: 'no' | 'yes' | 'sum';
   /** What its rates need beyond the class of their column. It follows the name of the row. */
-  readonly assumes?: 'identical data' | 'Lipschitz Hessian';
+  readonly assumes?: 'Lipschitz Hessian';
   /** A broken version of the method that passes the whole row, such as 'one with equal weights'. */
   readonly alsoTrueOf?: string;
   readonly cells: Readonly<Partial<Record<SurveySetting, SurveyCell>>>;

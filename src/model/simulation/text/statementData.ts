@@ -202,7 +202,7 @@ export function statementOf(id: string, theorem: Theorem, library: Library): Sta
 }
 
 /** States an assumption on the noise with the oracle that the method calls. */
-export function assumptionAsCalled(theorem: Theorem, assumption: Assumption): Assumption {
+function assumptionAsCalled(theorem: Theorem, assumption: Assumption): Assumption {
   if (assumption.axis !== 'noise') return assumption;
   const steps = partsOfKind(theorem.parts(), 'step').flatMap(formulasOf);
   const samplesComponents = steps.some((step) => contains(step, (part) => sampledComponent(part) !== undefined));

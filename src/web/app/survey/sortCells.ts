@@ -1,6 +1,6 @@
 /** Sorts the cells of the grid by what they show. Only cells that passed are counted. */
 
-import { CLASS_COLUMNS, COLUMNS, type GridRow, type GridTheorem } from '../../../output/plots/cell.ts';
+import { CLASS_COLUMNS, COLUMNS, type GridRow, type GridTheorem, shownTheorems } from '../../../output/plots/cell.ts';
 import { numberText } from '../figure/scale.ts';
 import { listOf, upper } from '../phrases.ts';
 
@@ -27,10 +27,11 @@ const hasPassed = ({ evidence }: GridTheorem): boolean => evidence !== 'failed' 
 const firstOfEachMethod = (cells: readonly PlacedTheorem[]): PlacedTheorem[] =>
   cells.filter((cell) => cell === cells.find(({ method }) => method === cell.method));
 
+const placeTheorems = (row: GridRow): PlacedTheorem[] =>
+  shownTheorems(row).flatMap((theorem, i) => (theorem ? { method: row.name, setting: SETTINGS[i], theorem } : []));
+
 export function conclusionsOf(rows: readonly GridRow[]) {
-  const cells = rows
-    .flatMap(({ name, cells }) => cells.map(([theorem], i) => ({ method: name, setting: SETTINGS[i], theorem })))
-    .filter(({ theorem }) => theorem?.rate && hasPassed(theorem));
+  const cells = rows.flatMap(placeTheorems).filter(({ theorem }) => theorem.rate && hasPassed(theorem));
   const bounds = cells.filter(({ theorem }) => !theorem.rate!.boundLabel).sort((a, b) => slackOf(a) - slackOf(b));
   const isLoose = ({ theorem }: PlacedTheorem): boolean => theorem.rate!.loose !== undefined;
   const gains = cells.filter(({ theorem }) => theorem.improvesOn && theorem.evidence === 'proved');
@@ -74,10 +75,8 @@ function describeDistance(cell: PlacedTheorem): string {
 /**
  * Says in two sentences of HTML what is guaranteed for a method on the classes of losses, and how close its runs come.
  */
-export function summarizeRow({ name, cells }: GridRow): string[] {
-  const placed = CLASS_COLUMNS.flatMap((_, i) =>
-    cells[i].slice(0, 1).map((theorem) => ({ method: name, setting: SETTINGS[i], theorem })),
-  );
+export function summarizeRow(row: GridRow): string[] {
+  const placed = placeTheorems(row).filter(({ setting }) => SETTINGS.indexOf(setting) < CLASS_COLUMNS.length);
   const measured = placed.filter(({ theorem }) => theorem.rate && !theorem.rate.boundLabel && hasPassed(theorem));
   const guarantees = byClass(placed, describeGuarantee).map(({ losses, text }) => `for ${losses}, ${text}`);
   const distances = byClass(measured, describeDistance).map(
