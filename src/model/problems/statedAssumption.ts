@@ -27,7 +27,10 @@ export function forSampledComponents(assumption: Assumption): Assumption {
     isQuery(part, 'sample') && !part.of
       ? { ...part, of: objectiveNamed('f'), args: [part.args[0], reference(COMPONENT)], indexCount: 0 }
       : undefined;
-  const holds = assumption.holds.map((condition) => mapCondition(withTarget(condition, 'each'), ofComponent));
+  const holds = assumption.holds.map((condition) => ({
+    ...condition,
+    ...mapCondition(withTarget(condition, 'each'), ofComponent),
+  }));
   return { ...assumption, holds };
 }
 

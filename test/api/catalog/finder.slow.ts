@@ -61,7 +61,7 @@ const OTHERS: Readonly<Record<string, Asked>> = {
   assumptions: [
     ['strong growth condition', /^sgd\/strong-growth$/],
     ['Kurdyka-Łojasiewicz', /^gd\/(kl-inequality|gradient-flow-kl)$/],
-    ['bounded variance', /^sgd\/(nonconvex|smooth-convex-average)-fixed-step$/],
+    ['bounded variance', /^sgd\/(nonconvex|smooth-convex-average)-fixed-step$|liu-gao-yin-nonconvex$/],
     ['quadratic growth', /^gd\/quadratic-growth-convex$/],
     ['heavy-tailed noise', /heavy-tail/],
     ['overparameterized models SGD', /^sgd\/interpolation/],
