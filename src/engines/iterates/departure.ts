@@ -75,7 +75,7 @@ function firstDifference(actual: readonly number[][], expected: readonly number[
   let step = firstStep(expected[0]);
   for (let k = 1; k < expected.length; k++) {
     step = stepAfter(step, expected[k], []);
-    const coordinate = differingCoordinate(actual[k], step, spacing);
+    const coordinate = differingCoordinate(actual[k], step, { spacing });
     if (coordinate >= 0) return { k, coordinate, solver: actual[k][coordinate], method: step.x[coordinate] };
   }
   return undefined;

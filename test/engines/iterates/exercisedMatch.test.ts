@@ -57,7 +57,7 @@ describe('a number that has no effect in the first 30 steps', () => {
 
 describe('a parameter of a built-in method without an effect', () => {
   it('fails the match if it is a weight decay', () => {
-    const options = { set: { eta: 0.1, lambda: 1e-9, beta: 0 }, steps: 30 };
+    const options = { set: { eta: 0.1, lambda: 1e-18, beta: 0 }, steps: 30 };
     expect(explainMatch(compareIterates(decaying(Infinity), 'sgdWithWeightDecay', options))).toMatch(
       /lambda.*larger weight decay/s,
     );
@@ -65,11 +65,45 @@ describe('a parameter of a built-in method without an effect', () => {
 
   it('is only named otherwise', () => {
     const match = compareIterates(decaying(Infinity), 'stochasticHeavyBall', {
-      set: { eta: 0.1, beta: 1e-9 },
+      set: { eta: 0.1, beta: 1e-18 },
       steps: 30,
     });
     expect(isMatch(match)).toBe(true);
     expect(matchCaveats(match)).toEqual([expect.stringMatching(/^beta is not tested/)]);
+  });
+});
+
+describe('a solver in float64', () => {
+  /** SGD with the decay 0.01. If that also multiplies the step, the step changes by 0.01*eta of its length. */
+  const withDecay = (eta: number, ofStep: number, round = (entry: number): number => entry): Solver =>
+    function* (gradient, x, steps) {
+      const decay = eta * 0.01;
+      for (let k = 0; k < steps; k++)
+        yield (x = gradient(x).map((g, j) => (1 - decay) * x[j] - (1 - ofStep * decay) * eta * round(g)));
+    };
+  const compare = (solver: Solver, eta: number, tolerance?: number) =>
+    compareIterates(solver, 'x+ = (1 - eta*0.01)*x - eta*g(x)', { set: { eta }, steps: 30, tolerance });
+
+  it('differs if it applies the decay after the step', () => {
+    expect(compare(withDecay(1e-3, 1), 1e-3).difference?.k).toBe(1);
+  });
+
+  it('passes with its largest deviation, and without a warning, if only rounding differs', () => {
+    const match = compare(withDecay(1e-8, 0), 1e-8);
+    expect(explainMatch(match)).toMatch(/^SAME ITERATES.*largest deviation \d/);
+    expect(matchCaveats(match)).toEqual([]);
+  });
+
+  it('gets a warning for a deviation below the limit', () => {
+    const match = compare(withDecay(5e-5, 1), 5e-5);
+    expect(isMatch(match)).toBe(true);
+    expect(matchCaveats(match)).toEqual([expect.stringMatching(/^the largest deviation is [45][.\d]*e-7/)]);
+  });
+
+  it('may have gradients in float32, and a tolerance ends the warning', () => {
+    const mixed = withDecay(1e-3, 0, Math.fround);
+    expect(isMatch(compare(mixed, 1e-3))).toBe(true);
+    expect(matchCaveats(compare(mixed, 1e-3, 1e-6))).toEqual([]);
   });
 });
 
