@@ -82,7 +82,8 @@ export function searchParameterBox(underTest: TheoremUnderTest, claim: number, s
   const rays = draws.map((draw) => doubleHorizon(draw, solve));
   const [suspect] = rays.filter((ray) => crossingOf(ray) <= longest).sort((a, b) => crossingOf(a) - crossingOf(b));
   const all = (): BoxPoint[] => [...points.values()].filter((point) => point !== undefined);
-  if (!suspect || isViolated) return { points: all() };
+  if (isViolated) return { points: all() };
+  if (!suspect) return { points: all(), crossing: earliestPowerCrossing(rays, longest) };
   const { draw, worstCase } = suspect.at(-1)!;
   const further = solve(draw, 2 * worstCase.worst.horizon, MAX_CONDITIONS.last);
   const ray = further && further.worstCase.worst.horizon > worstCase.worst.horizon ? [...suspect, further] : suspect;
@@ -163,7 +164,7 @@ function doubleHorizon(draw: Draw, solve: Solve): BoxPoint[] {
 /** The extrapolation is trusted for this fraction of the change that it predicts. */
 const TRUST = 0.6;
 const MAX_DOUBLINGS = 30;
-/** A smaller ratio is too far from 1 to be extrapolated. */
+/** A smaller ratio is extrapolated only if it grows like a power. */
 const NEAR_BOUND = 0.5;
 
 /**
@@ -183,3 +184,35 @@ function crossingOf(ray: readonly BoxPoint[]): number {
   while (third - fallAfter(doublings) >= 1) doublings++;
   return ray.at(-1)!.worstCase.worst.horizon * pow(2, doublings);
 }
+
+/** The smallest exponent that counts as growth. */
+const MIN_EXPONENT = 0.2;
+/**
+ * A ratio that levels off has a falling exponent. That of a power keeps this fraction from one doubling to the next.
+ */
+const STEADY_EXPONENT = 0.9;
+
+/**
+ * Finds the ray that reaches 1 first, among those whose ratio grows like c*k^p. Such a ratio passes 1 however small c
+ * is: 0.23, 0.33 and 0.47 at k = 4, 8 and 16 have p = 1/2, and reach 1 at k = 16/0.47^2.
+ *
+ * @param longest - The largest horizon that the claim is about.
+ */
+function earliestPowerCrossing(rays: readonly BoxPoint[][], longest: number): BoxSearch['crossing'] {
+  const crossings = rays.flatMap((ray) => {
+    if (ray.length < 3) return [];
+    const [first, second, last] = ray.slice(-3);
+    const exponent = exponentBetween(second, last);
+    const isPower = exponent >= MIN_EXPONENT && exponent >= STEADY_EXPONENT * exponentBetween(first, second);
+    // Nearer to the bound, `crossingOf` has already decided.
+    if (!isPower || last.ratio >= NEAR_BOUND) return [];
+    const doublings = Math.ceil(-Math.log2(last.ratio) / exponent);
+    const horizon = last.worstCase.worst.horizon * pow(2, doublings);
+    return horizon <= longest ? [{ last, horizon }] : [];
+  });
+  return crossings.sort((a, b) => a.horizon - b.horizon)[0];
+}
+
+/** Returns the p for which the ratio is c*k^p at both points. */
+const exponentBetween = (a: BoxPoint, b: BoxPoint): number =>
+  Math.log2(b.ratio / a.ratio) / Math.log2(b.worstCase.worst.horizon / a.worstCase.worst.horizon);

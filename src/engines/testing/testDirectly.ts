@@ -16,6 +16,7 @@ import {
 } from '../../model/simulation/compare/comparisonRecords.ts';
 import { isRandomProblem, type LabeledTestCase, type TestRunner } from '../../model/simulation/run/testRunner.ts';
 import { decide, PRECISE_DIGITS } from './confirm/confirm.ts';
+import { areOutweighed } from './confirm/notFinite.ts';
 import { runProperty } from './runProperty.ts';
 import {
   type ClaimEvidence,
@@ -133,10 +134,12 @@ function compareUntilRefuted(
 }
 
 /** Decides a claim without a clear violation, from its suspects and then from its closest near ties. */
-function decideInHighPrecision(comparisons: FloatComparisons): ClaimOutcome & Pick<ClaimEvidence, 'flags'> {
+function decideInHighPrecision(
+  comparisons: FloatComparisons,
+): ClaimOutcome & Pick<ClaimEvidence, 'flags' | 'discardedRuns'> {
   const { runner, claim, mode, suspects, nearTies, lastSkipped, finiteCount } = comparisons;
   const flags: string[] = [];
-  const { violation, roundingErrors, inconclusiveReason } = decideSuspects(runner, claim, suspects, mode);
+  const { violation, roundingErrors, inconclusiveReason, discardedRuns } = decideSuspects(comparisons);
   if (violation) return { outcome: 'violated', violation, flags };
   if (roundingErrors > 0)
     flags.push(`${roundingErrors} float64 excesses were rounding, decided with ${PRECISE_DIGITS} digits`);
@@ -160,7 +163,7 @@ function decideInHighPrecision(comparisons: FloatComparisons): ClaimOutcome & Pi
     return { outcome: inconclusiveReason === undefined ? 'undecidable' : 'excess', flags: unique(flags), reason };
   }
   if (finiteCount + roundingErrors === 0 && borderline.length === 0) return { flags, ...INAPPLICABLE };
-  return { outcome: 'holds', flags: unique(flags) };
+  return { outcome: 'holds', flags: unique(flags), ...(discardedRuns && { discardedRuns }) };
 }
 
 /** What high precision says about the comparisons that failed in float64. */
@@ -169,15 +172,11 @@ interface DecidedSuspects {
   readonly inconclusiveReason?: string;
   /** The number of failures that were only rounding errors. */
   readonly roundingErrors: number;
+  readonly discardedRuns?: number;
 }
 
-/** Repeats failed comparisons in high precision, the largest excess first. It sorts `suspected` in place. */
-function decideSuspects(
-  runner: TestRunner,
-  claim: Claim,
-  suspected: ComparisonRecord[],
-  mode: ComparisonMode,
-): DecidedSuspects {
+/** Repeats failed comparisons in high precision, the largest excess first. It sorts the suspects in place. */
+function decideSuspects({ runner, claim, suspects: suspected, mode, finiteCount }: FloatComparisons): DecidedSuspects {
   const { precise } = runner.effort;
   // In float32, most runs exceed a tight bound by rounding. Deciding them needs no high precision, and so costs little.
   const limit = runner.underTest.theorem.method?.external ? Infinity : runner.effort.suspects;
@@ -185,6 +184,8 @@ function decideSuspects(
   let violation: Violation | undefined;
   let roundingErrors = 0;
   let notFinite = 0;
+  // Each run is represented by its worst comparison.
+  const discarded = new Set<ComparisonRecord>();
   const runs = groupByRun(suspected.sort(byDecreasingRatio));
   // The worst comparison of a run is repeated first, and then its other comparisons together.
   const batches = runs
@@ -205,11 +206,15 @@ function decideSuspects(
       if (decision.violation.digits > FLOAT_DIGITS) return { violation: decision.violation, roundingErrors };
       violation ??= decision.violation;
     } else if (decision.outcome === 'holds') roundingErrors += suspects.length;
-    else if (!decision.isOverflow) inconclusiveReason ??= decision.reason;
+    else if (!decision.isOverflow) {
+      const count = discarded.size + Number(!discarded.has(worst));
+      if (areOutweighed(count, finiteCount) && decision.mayBeDiscarded?.()) discarded.add(worst);
+      else inconclusiveReason ??= decision.reason;
+    }
   }
   if (runs.length > limit && !inconclusiveReason)
     inconclusiveReason = `${runs.length} runs exceed the bound in float64, and the ${limit} that do most by rounding only; a higher --level looks at more of them`;
-  return { violation, inconclusiveReason, roundingErrors };
+  return { violation, inconclusiveReason, roundingErrors, discardedRuns: discarded.size };
 }
 
 const byDecreasingRatio = (a: ComparisonRecord, b: ComparisonRecord): number =>

@@ -21,3 +21,16 @@ it('names the linear method in the report, and suggests no certificate', () => {
   expect(report).toContain('of the linear method that the code matches');
   expect(report).not.toMatch(/--level full|boundlab prove/);
 });
+
+it('does not suggest `ask` for a counterexample to code', () => {
+  const verdict = check(stated(descent()).withClaim('gap <= L*D^2/(9*k + 2)'), { quick: true });
+  expect(explainVerdict(verdict)).toMatch(/^VIOLATED(?!.*boundlab ask)/s);
+});
+
+it('does not pass code whose worst case with noise exceeds the bound', () => {
+  // The bound is true on quadratics. With a linear piece and rare large noise, E[gap] tends to 2/3 at k = 2.
+  const assumes = [...CONVEX, 'unbiased', 'bounded-variance(sigma2)'] as const;
+  const claim = 'E[gap] <= L*D^2/(2*k) + 0.6*sigma2/L';
+  const { claims } = check(theorem({ assumes, method: descent(), claim, parameters: { T: '1..3' } }), { quick: true });
+  expect(claims[0]).toMatchObject({ verdict: 'inconclusive', reason: expect.stringContaining('a relaxation allows') });
+});

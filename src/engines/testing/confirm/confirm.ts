@@ -69,6 +69,7 @@ import { testHypotheses } from './hypothesisGate.ts';
 import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.ts';
 import { decideWithIntervals } from './intervalDecision.ts';
 import { isSimilarExcess, survivesJitter } from './jitter.ts';
+import { breaksDownLate } from './notFinite.ts';
 import { findMeasuredViolation } from './solverRounding.ts';
 
 /** Digits of the first high-precision run. */
@@ -96,7 +97,15 @@ const REQUIRED_AGREEMENTS = 3;
 export type Decision =
   | { outcome: 'holds' }
   | { outcome: 'violated'; violation: Violation }
-  | { outcome: 'unknown'; reason: string; isUndefined?: boolean; isOverflow?: boolean; unaudited?: Violation };
+  | {
+      outcome: 'unknown';
+      reason: string;
+      isUndefined?: boolean;
+      isOverflow?: boolean;
+      /** Set if the only doubt is a side that is not finite. It repeats the run, and applies {@link breaksDownLate}. */
+      mayBeDiscarded?: () => boolean;
+      unaudited?: Violation;
+    };
 
 /**
  * A comparison that may violate the claim, with its result in each arithmetic so far. The result is missing if the
@@ -128,7 +137,14 @@ export function decide(
   const decision = finished?.value ?? decideOverBudget(runner, claim, suspects, mode);
   if (decision.outcome === 'holds') return decision;
   const isOverflow = overflowCount() > overflows && suspects.every(hasNoFiniteSide);
-  return testHypotheses(runner, records[0]) || { ...decision, ...(isOverflow && { isOverflow }) };
+  const { entry, run } = records[0];
+  const isOnlyUndefined =
+    decision.outcome === 'unknown' &&
+    decision.isUndefined &&
+    records.every(({ comparison }) => comparison.outcome === 'undefined');
+  const mayBeDiscarded = (): boolean => breaksDownLate(claim, comparisonRecords(runner, claim, entry, { run, mode }));
+  const doubts = { ...(isOverflow && { isOverflow }), ...(isOnlyUndefined && { mayBeDiscarded }) };
+  return testHypotheses(runner, records[0]) || { ...decision, ...doubts };
 }
 
 /**

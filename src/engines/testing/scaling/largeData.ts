@@ -124,6 +124,7 @@ class LargeDataSearch {
     return {
       violation: this.objective.refuted.get(0),
       whyUndecided: this.objective.open.get(0),
+      brokenRuns: this.objective.brokenRuns.get(0),
       lateRatio: 0,
       maxRatio: this.maxRatio,
       evaluations: this.evaluations - this.skipped,

@@ -48,7 +48,7 @@ import { type AscentObjective, ascend } from './ascent.ts';
 import { type RatioReached, SearchObjective, type Target } from './searchObjective.ts';
 
 /** The results of the search, by the index of the claim. */
-export interface Searched extends Pick<SearchObjective, 'highest' | 'refuted' | 'open'> {
+export interface Searched extends Pick<SearchObjective, 'highest' | 'refuted' | 'open' | 'brokenRuns'> {
   /** The names of the combinations of scenarios that were tried. */
   readonly families: ReadonlySet<string>;
   readonly testCaseCount: number;
@@ -332,11 +332,12 @@ class Search {
   }
 
   private results(): Searched {
-    const { highest, refuted, open } = this.objective;
+    const { highest, refuted, open, brokenRuns } = this.objective;
     const families = new Set(this.niches.map(({ name }) => name));
     const late = this.climbers.filter((climber) => climber.late).sort((a, b) => a.ratio - b.ratio);
     const lateRatios = new Map(late.map(({ claim, ratio }) => [claim, ratio]));
-    return { highest, refuted, open, lateRatios, families, testCaseCount: this.testCaseCount, sizes: this.sizes };
+    const { testCaseCount, sizes } = this;
+    return { highest, refuted, open, brokenRuns, lateRatios, families, testCaseCount, sizes };
   }
 
   private exploreUntil(explorationEnd: number): void {

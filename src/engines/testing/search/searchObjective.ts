@@ -78,6 +78,8 @@ export class SearchObjective {
   readonly refuted = new Map<number, Violation>();
   /** Why a claim is inconclusive: an excess was measured but not confirmed. */
   readonly open = new Map<number, string>();
+  /** As in `ClaimSearchResult`. */
+  readonly brokenRuns = new Map<number, string[]>();
   /** The violations that leave a claim open because their test case fails its audit. */
   readonly unaudited = new Map<number, Violation>();
   /**
@@ -249,7 +251,8 @@ export class SearchObjective {
     if (audited.outcome !== 'unknown' || audited.isOverflow) return;
     const isLate = (largest.at.k ?? 0) > this.options.middle;
     if (audited.isUndefined && isLate && isHarmlessNaN(runner, claim, testCase)) return;
-    this.open.set(index, audited.reason);
+    if (audited.mayBeDiscarded?.()) this.brokenRuns.getOrInsert(index, []).push(audited.reason);
+    else this.open.set(index, audited.reason);
     if (audited.unaudited) this.unaudited.set(index, audited.unaudited);
   }
 }

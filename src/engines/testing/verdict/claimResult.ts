@@ -18,7 +18,8 @@ export interface ScenarioTally {
 /**
  * Why the tests did not decide a claim.
  *
- * - `excess`: an excess or a NaN was seen, and neither confirmed nor explained. No caller may discard this result.
+ * - `excess`: an excess or a NaN was seen, and neither confirmed, explained nor outweighed. No caller may discard this
+ *   result.
  * - `heavy tail`: a sample mean rests on a few runs, so rare large values may hide a violation.
  * - `imprecise`: the samples are too small, or cannot be compared. Nothing in them speaks against the claim.
  * - `negligible`: the sampled values are far too small, relative to the bound, to test it.
@@ -51,7 +52,7 @@ export const lacksTestCase = ({ outcome }: ClaimOutcome): boolean =>
   outcome === 'inapplicable' || outcome === 'negligible';
 
 /** What was compared and sampled, for the report. */
-export interface ClaimEvidence extends Pick<ClaimVerdict, 'randomProblems'> {
+export interface ClaimEvidence extends Pick<ClaimVerdict, 'randomProblems' | 'discardedRuns'> {
   /** The methods of comparison, such as 'every run' or 'sampled mean'. */
   readonly testMethods: readonly string[];
   /** The comparison with the largest ratio, among those that were made without sampling. */

@@ -10,6 +10,8 @@ export interface ClaimSearchResult {
   readonly violation?: Violation;
   /** Why the claim is inconclusive: an excess was measured that could not be confirmed. */
   readonly whyUndecided?: string;
+  /** For each run that may be discarded from its first value that is not finite: why it is undecided. */
+  readonly brokenRuns?: readonly string[];
   /** The comparison with the largest ratio that is neither an excess nor estimated by sampling. */
   readonly highest?: ComparisonRecord;
   /** That ratio alone, from a search that keeps no comparisons. */

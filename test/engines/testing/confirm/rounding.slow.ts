@@ -1,11 +1,14 @@
 /** Tests that rounding, overflow and NaN never refute a true claim, and never hide a false one. */
 import { describe, expect, it } from 'vitest';
+import { testClaim } from '../../../../src/engines/testing/testClaim.ts';
 import { computation } from '../../../../src/model/library/computations/computation.ts';
 import { generic } from '../../../../src/model/problems/functions/buildingBlock.ts';
 import { diagonalQuadratic } from '../../../../src/model/problems/functions/diagonalQuadratic.ts';
 import { real, record } from '../../../../src/model/problems/generators.ts';
 import { scenario } from '../../../../src/model/problems/scenario.ts';
 import { comparer } from '../../../../src/model/simulation/compare/compare.ts';
+import { effortOf } from '../../../../src/model/simulation/effort.ts';
+import { TestRunner } from '../../../../src/model/simulation/run/testRunner.ts';
 import type { Library } from '../../../../src/model/simulation/setup/registry.ts';
 import { floatField } from '../../../../src/numerics/spaces/float64.ts';
 import { check } from '../../../support/checkByTests.ts';
@@ -117,6 +120,20 @@ describe('a scenario that is exact to float64 only', () => {
 });
 
 describe('values that are not finite', () => {
+  const parabola = scenario({
+    title: 'x^2/2',
+    satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
+    instance: record({ start: real(1, 2) }),
+    build: ({ start }) => ({
+      dim: 1,
+      start: [start],
+      minimizer: [0],
+      minimum: 0,
+      objective: diagonalQuadratic([1]),
+      constants: { mu: 1, L: 1 },
+    }),
+  });
+
   it.each(['log(-n) <= 1', '1/(n - floor(n)) <= 1', 'sqrt(-n) = 1'])('leaves %s inconclusive', (claim) => {
     const { claims, counterexample } = checkText(aboutIntegers(claim));
     expect(claims[0]).toMatchObject({ verdict: 'inconclusive', reason: expect.stringMatching(/NaN|Infinity/) });
@@ -129,20 +146,31 @@ describe('values that are not finite', () => {
     expect(result).toMatchObject({ verdict: 'inconclusive', reason: expect.stringContaining('NaN') });
   });
 
-  it('refutes a claim with finite sides if the run overflows in float64', () => {
-    const parabola = scenario({
-      title: 'x^2/2',
-      satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer'],
-      instance: record({ start: real(1, 2) }),
-      build: ({ start }) => ({
-        dim: 1,
-        start: [start],
-        minimizer: [0],
-        minimum: 0,
-        objective: diagonalQuadratic([1]),
-        constants: { mu: 1, L: 1 },
-      }),
+  describe('in some runs only', () => {
+    /** Tests a claim on 40 runs of 60 steps, which start at 1, 1.025, ..., 1.975. */
+    function testOnRuns(claim: string) {
+      const text = { assumes: ['smooth(L)', 'minimizer'], method: 'x+ = x - 0.01*∇f(x)/L', claim } as const;
+      const scenarios = { 'test/parabola': parabola as never };
+      const underTest = stated(text, { ...library, scenarios });
+      const entries = Array.from({ length: 40 }, (_, i) => {
+        const instance = { objective: { scenario: 'test/parabola', instance: { start: 1 + i / 40 } } };
+        return { testCase: { instance, parameters: { T: 60 } }, scenario: 'test/parabola', origin: 'case' as const };
+      });
+      return testClaim(new TestRunner(underTest, 1, effortOf({})), underTest.theorem.claims[0], entries);
+    }
+
+    it('discards and counts one run that has a NaN late', () => {
+      expect(testOnRuns('sqrt(dist - 0.555) <= 2')).toMatchObject({ outcome: 'holds', discardedRuns: 1 });
     });
+
+    it.each([
+      ['many runs have a NaN', 'sqrt(dist - 0.8) <= 2'],
+      ['a run has a NaN from its start', 'sqrt(D - 1.01) + dist <= 3'],
+      ['the bounded side becomes infinite', '1/max(0, dist - 0.555) <= 10^9'],
+    ])('leaves a claim undecided if %s', (_, claim) => expect(testOnRuns(claim).outcome).toBe('excess'));
+  });
+
+  it('refutes a claim with finite sides if the run overflows in float64', () => {
     const text = { ...aboutDescent('gap <= L*D^2 when k = T', '200..201'), method: 'x+ = x - 1001*∇f(x)/L' };
     const { counterexample } = checkText(text, { 'test/parabola': parabola as never });
     expect(counterexample?.measured).toMatch(/^[\d.]+e\+1\d{3}$/);
