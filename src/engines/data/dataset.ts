@@ -13,7 +13,7 @@ export interface Dataset {
   readonly locate: (row: number) => string;
   /** The name of a column of the matrix, as the user knows it. */
   readonly columnName: (column: number) => string;
-  /** For a file: a sentence that says how it was read, such as with which delimiter and header. */
+  /** For a file or a table: how it was read, such as with which delimiter, header and column of labels. */
   readonly format?: string;
   /** Whether the matrix is sparse only because of its one-hot columns. */
   readonly isTable?: boolean;

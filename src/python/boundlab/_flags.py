@@ -6,6 +6,7 @@ import re
 
 _SWITCHES = {
     "drop-missing": "drop_missing=True",
+    "keep-totals": "keep_totals=True",
     "standardize": "standardize=True",
     "header": "header=True",
     "no-header": "header=False",

@@ -20,6 +20,8 @@ describe('the encoding', () => {
   it.each([
     ['windows-1252', ['é', 'è'], ['\xe9', '\xe8']],
     ['gbk', ['男', '女'], ['\xc4\xd0', '\xc5\xae']],
+    ['latin-1', ['é', 'è'], ['\xe9', '\xe8']],
+    ['cp936', ['男', '女'], ['\xc4\xd0', '\xc5\xae']],
     ['ibm866', ['нов', 'нова'], ['\xad\xae\xa2', '\xad\xae\xa2\xa0']],
   ])('must be named for levels in %s', (encoding, levels, encoded) => {
     const bytes = latin(withColumn((i) => encoded[i % 2]));

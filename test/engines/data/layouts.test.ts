@@ -163,6 +163,18 @@ describe('a line that does not fit', () => {
     expect(read(text, { skipLines: [line] }).numbers).toEqual(read(TABLE).numbers);
   });
 
+  it('is kept on request if it looks like totals', () => {
+    const text = `${TABLE}Total,${summary(1)}\n`;
+    expect(() => read(text)).toThrow('--keep-totals');
+    expect(read(text, { keepTotals: true }).matrix.rows).toBe(13);
+  });
+
+  it('is the center of a factorial design, unless its label is the mean too', () => {
+    const design = 'A,B,y\n-1,-1,7.1\n1,-1,9.3\n-1,1,11.2\n1,1,13.9\n0,0,';
+    expect(read(`${design}10.9`).matrix.rows).toBe(5);
+    expect(() => read(`${design}10.4`)).toThrow('has the means');
+  });
+
   it('is a row if it starts like a comment in a declared category', () => {
     const text = TABLE.replaceAll(/^([ab]),/gm, '# $1,');
     expect(() => read(text)).toThrow(/^d:2: this line can be a comment or a row/);
@@ -201,6 +213,24 @@ describe('a column of an unclear kind', () => {
     expect(read(text, { identifiers: ['1'] }).numbers).toEqual(read(CLEAN).numbers);
   });
 
+  it('needs an option if it counts from 0 under an ordinary name', () => {
+    const text = withColumn(String);
+    expect(() => read(text)).toThrow(/^d:2: column "extra" .*--numbers 1.*--identifiers 1/);
+    expect(read(text, { numbers: ['extra'] }).matrix.columns).toBe(5);
+  });
+
+  it('is the feature if the only other candidate is an index', () => {
+    const text = join([['', 'height', 'y'], ...ROWS.map((row, i) => [i + 1, 58 + i, row[0]])]);
+    expect(read(text).matrix.columns).toBe(2);
+  });
+
+  it('is listed with all others in one error', () => {
+    const times = Array.from({ length: 10 }, (_, j) => `t${j}`);
+    const rows = ROWS.map((row, i) => [row[0], ...times.map(() => `2:4${i % 3}`), i, row[3]]);
+    const text = join([['label', ...times, 'day', 'y'], ...rows]);
+    expect(() => read(text)).toThrow(/--label 1.*"t0".*--identifiers 2.*"t7".*columns 10,11,12 /s);
+  });
+
   it('has the level NA only on request', () => {
     const text = withColumn((i) => ['EU', 'NA'][i % 2]);
     expect(() => read(text)).toThrow('If "NA" is a level, add --categories 1');
@@ -211,5 +241,23 @@ describe('a column of an unclear kind', () => {
 
   it('needs an option if every point between tabs may separate thousands', () => {
     expect(() => read('a\ty\n7.000\t1\n950\t2\n')).toThrow('--decimal "."');
+  });
+});
+
+describe('the column of labels', () => {
+  const FIRST = CLEAN.replace('a', 'Target');
+
+  it('needs an option if a column other than the last has its name', () => {
+    expect(() => read(FIRST)).toThrow(/"Target" or the last column, "y".*--label 1.*--label 4/);
+  });
+
+  it.each([
+    [CLEAN, {}, 'the last column, "y"'],
+    [FIRST, { label: 'Target' }, 'column "Target"'],
+    [FIRST, { label: '4' }, 'column "y"'],
+    [FIRST, { numbers: ['Target'] }, 'the last column, "y"'],
+    [FIRST.replace('y', 'label'), {}, 'the last column, "label"'],
+  ])('is named with the format %#', (text, options, column) => {
+    expect(read(text, options).format).toContain(`The labels are ${column}.`);
   });
 });

@@ -78,11 +78,13 @@ describe('reading data', () => {
     ['large, but repeated', (i: number) => 15_000_000 + 7919 * (i % 11), 0],
     ['repeated', (i: number) => i % 11, 0],
     ['scattered', (i: number) => (37 * i) % 100, 0],
+    ['a grid', (i: number) => 20 * i, 0],
+    ['incomes', (i: number) => 40_157 + ((79_193 * i) % 290_001), 0],
     ['fractions', (i: number) => i / 2, 0],
   ])('recognizes row numbers by their values: %s', (_, at, count) => {
     const cells = Array.from({ length: 12 }, (_, i) => at(i));
     const text = withColumn(cells).replace('row.names', 'v');
-    if (count > 0 && cells[0] !== 1) expect(() => model(text)).toThrow(/^d:2: .*--numbers 2.*--identifiers 2/);
+    if (count > 0) expect(() => model(text)).toThrow(/^d:2: .*--numbers 2.*--identifiers 2/);
     else expect(model(text).warnings).toHaveLength(count);
     expect(model({ features: cells.map((cell) => [1, cell]), labels: cells }).warnings).toHaveLength(count);
     expect(model(withColumn(cells), { numbers: ['2'] }).warnings).toEqual([]);

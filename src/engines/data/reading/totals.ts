@@ -1,5 +1,6 @@
 /** Recognizes a row that has the sums or the means of the others, as spreadsheets and `addmargins` append it. */
 
+import { maxOf, minOf } from '../../../common/arrays.ts';
 import type { Column } from './columns.ts';
 
 /** With fewer other rows, a row is too often their sum by chance. */
@@ -15,7 +16,7 @@ export interface SummaryRow {
 }
 
 /** Compares the first row with the rest, and each of the last rows with those above it. */
-export function findSummaryRow(columns: readonly Column[], rows: number): SummaryRow | undefined {
+export function findSummaryRow(columns: readonly Column[], rows: number, labels?: Column): SummaryRow | undefined {
   const last = Array.from({ length: LAST_ROWS }, (_, i) => rows - LAST_ROWS + i);
   const candidates = [...last.map((row) => ({ row, from: 0, to: row })), { row: 0, from: 1, to: rows }];
   const compared = columns.filter(({ mayBeIndex, declared }) => !mayBeIndex && declared !== 'identifiers');
@@ -24,12 +25,23 @@ export function findSummaryRow(columns: readonly Column[], rows: number): Summar
     const matches = filled.map(({ numbers }) => summaryKind(numbers[row], numbers.subarray(from, to)));
     // One column is enough if the row also has a text of its own, such as `Total`.
     const isNamed = columns.some((column) => hasOwnText(column, row));
-    for (const kind of ['sums', 'means'] as const) {
+    // The center of a factorial design has the means of the features, but its response is measured.
+    const isMeasured = !isNamed && labels && differsFromMean(labels.numbers[row], labels.numbers.subarray(from, to));
+    for (const kind of isMeasured ? (['sums'] as const) : (['sums', 'means'] as const)) {
       const count = matches.filter((match) => match === kind).length;
       if (2 * count > filled.length && (count > 1 || (isNamed && kind === 'sums'))) return { row, kind };
     }
   }
   return undefined;
+}
+
+/** Tests whether a number is not the mean of the others, even if that is rounded to the decimals that it has. */
+function differsFromMean(value: number, others: Float64Array): boolean {
+  const numbers = others.filter(Number.isFinite);
+  const mean = numbers.reduce((sum, other) => sum + other, 0) / numbers.length;
+  const decimals = /\.(\d+)$/.exec(String(value))?.[1].length ?? 0;
+  const lastDigit = Number(`1e-${decimals}`);
+  return Math.abs(value - mean) > Math.max(lastDigit, TOLERANCE * (maxOf(numbers) - minOf(numbers)));
 }
 
 function hasOwnText({ codes }: Column, row: number): boolean {
