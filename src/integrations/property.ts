@@ -80,8 +80,23 @@ export function property<Id extends string>(
   const subject = new Subject(loaded, underTest, options.seed ?? 1);
   const arbitrary = asserted.length > 0 ? drawsOf(underTest, asserted) : undefined;
   // An O(...) claim or a claim without a test case leaves nothing to draw.
-  if (!arbitrary) return fc.property<[TestCase]>(fc.constant({ instance: {}, parameters: {} }), () => subject.search());
+  const empty = fc.constant({ instance: {}, parameters: {} });
+  if (!arbitrary) return fc.property<[TestCase]>(empty, (draw) => printingFailure(draw, () => subject.search()));
   return new TheoremProperty(subject, arbitrary);
+}
+
+/**
+ * Makes a draw that fails print as its report. fast-check puts the draw into its message, and the error only into the
+ * `cause`, which a notebook does not show.
+ */
+function printingFailure(draw: Draw, test: () => void): void {
+  try {
+    test();
+  } catch (error) {
+    if (error instanceof Error && !fc.PreconditionFailure.isFailure(error))
+      Object.defineProperty(draw, fc.toStringMethod, { value: () => `\n${error.message}\n`, configurable: true });
+    throw error;
+  }
 }
 
 function drawsOf(underTest: TheoremUnderTest, claims: readonly Claim[]): ClaimTestCases | undefined {
@@ -127,12 +142,12 @@ class Subject {
     const isViolated = verdict.claims.some(({ verdict, expected }) => verdict === 'violated' && expected === 'holds');
     const departure = verdict.counterexample && this.departureOn(verdict.counterexample);
     const origin =
-      `${isViolated ? 'violated' : 'inconclusive'}: found by the searches of check, and not on the draw that fast-check prints.\n` +
+      `${isViolated ? 'violated' : 'inconclusive'}: found by the searches of check, and not on a draw of fast-check.\n` +
       `To repeat it, call check(theorem, { seed: ${seed} }).`;
     throw new Error(`${origin}\n\n${explainSolver({ name: verdict.title, verdict, departure })}`);
   }
 
-  /** Writes the message of a failed draw. fast-check adds the draw, with its seed and path. */
+  /** Writes the message of a failed draw. fast-check adds its seed and path. */
   describe({ claim, violation, reason }: DrawResult): string {
     const { underTest, seed, loaded } = this;
     const statement = claimStatement(underTest.theorem.claims[claim]);
@@ -176,7 +191,7 @@ class TheoremProperty implements Property {
     const { underTest, seed } = subject;
     const examples = [...caseEntries(underTest, underTest.theorem.tight), ...extremalPopulations(underTest, seed)];
     this.examples = examples.map(({ testCase }) => testCase);
-    this.plain = fc.property(arbitrary, (draw: Draw) => this.test(draw));
+    this.plain = fc.property(arbitrary, (draw: Draw) => printingFailure(draw, () => this.test(draw)));
   }
 
   generate(random: fc.Random, runId?: number): fc.Value<[Draw]> {

@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { check, loadTheorem, Problem, reproduce, run, type Solver } from '../../src/index.ts';
+import { check, loadTheorem, Problem, reproduce, run, type Solver, worstCase } from '../../src/index.ts';
 import { saveCsv, saveSvg, show, showTable } from '../../src/notebook.ts';
 import type { Figure } from '../../src/output/plots/figure.ts';
 import { PLOTLY_CONFIG } from '../../src/output/plots/plotlyConfig.ts';
@@ -110,6 +110,14 @@ describe('show with a theorem or a result', () => {
       expect(markdownOf(result).split('<details>')[0]).toContain(fault);
     }
   });
+
+  it('typesets a theorem and a verdict at the end of a cell as `show` does', () => {
+    const verdict = check(gd.withClaim('gap <= L*D^2/(9*k*h + 2)'), { quick: true });
+    for (const value of [gd, gd.at({ h: 0.5 }), verdict])
+      expect(Reflect.get(value, Symbol.for('Jupyter.display'))()).toEqual({ 'text/markdown': markdownOf(value) });
+  });
+
+  it('shows a worst case', () => expect(markdownOf(worstCase(gd, { steps: 1 }))).toContain('Worst case'));
 
   it('refuses an id, and the size of a figure for a theorem', () => {
     expect(() => show('gd/pl-linear')).toThrow('write show(loadTheorem(');

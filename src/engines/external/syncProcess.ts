@@ -3,7 +3,7 @@
 import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_threads';
 import { ExternalError } from './error.ts';
 import { builtFile, nameOf, type OptimizerSource, type PythonOptions, type RunSegment } from './program.ts';
-import type { ThreadAnswer, ThreadData } from './thread.ts';
+import type { ThreadAnswer, ThreadData, ThreadRequest } from './thread.ts';
 import type { RunWeights } from './weights.ts';
 
 /** The extra time for the worker thread, so that the program's own time limit normally expires first. */
@@ -24,14 +24,22 @@ export function connectSync(
   const answered = new Int32Array(new SharedArrayBuffer(4));
   const workerData: ThreadData = { source, options, port, answered };
   new Worker(builtFile('thread.js'), { workerData, transferList: [port] }).unref();
+  let id = 0;
   return (segments) => {
-    Atomics.store(answered, 0, 0);
-    localPort.postMessage(segments);
-    // A late notification for the previous answer can also end the wait, so it is repeated until the flag is set.
-    while (Atomics.wait(answered, 0, 0, 1000 * (options.seconds + GRACE_SECONDS)) === 'ok');
-    const answer: ThreadAnswer = receiveMessageOnPort(localPort)?.message ?? {
-      failure: { where: nameOf(source), problem: `the optimizer returned no weights within ${options.seconds} s` },
-    };
+    localPort.postMessage({ id: ++id, segments } satisfies ThreadRequest);
+    const timeout = 1000 * (options.seconds + GRACE_SECONDS);
+    // After an interrupt, the answer to the abandoned request comes first.
+    let latest = Atomics.load(answered, 0);
+    while (latest < id && Atomics.wait(answered, 0, latest, timeout) !== 'timed-out')
+      latest = Atomics.load(answered, 0);
+    let answer: (ThreadAnswer & { readonly id: number }) | undefined;
+    do answer = receiveMessageOnPort(localPort)?.message;
+    while (answer && answer.id < id);
+    if (!answer)
+      throw new ExternalError({
+        where: nameOf(source),
+        problem: `the optimizer returned no weights within ${options.seconds} s`,
+      });
     if ('failure' in answer) throw new ExternalError(answer.failure);
     return answer.weights;
   };

@@ -8,8 +8,14 @@ export interface ThreadData {
   readonly source: OptimizerSource;
   readonly options: PythonOptions;
   readonly port: MessagePort;
-  /** Becomes 1 when an answer is at the port. */
+  /** The id of the latest request whose answer is at the port. */
   readonly answered: Int32Array;
+}
+
+export interface ThreadRequest {
+  /** Counts the requests from 1. */
+  readonly id: number;
+  readonly segments: readonly RunSegment[];
 }
 
 export type ThreadAnswer = { readonly weights: readonly RunWeights[] } | { readonly failure: ErrorFacts };
@@ -17,10 +23,14 @@ export type ThreadAnswer = { readonly weights: readonly RunWeights[] } | { reado
 const { source, options, port, answered } = workerData as ThreadData;
 const program = startProgram(source, options);
 
-port.on('message', async (segments: readonly RunSegment[]) => {
-  port.postMessage(await answerTo(segments));
-  Atomics.store(answered, 0, 1);
-  Atomics.notify(answered, 0);
+// A caller that was interrupted can send a request before the previous one is answered.
+let previous = Promise.resolve();
+port.on('message', ({ id, segments }: ThreadRequest) => {
+  previous = previous.then(async () => {
+    port.postMessage({ id, ...(await answerTo(segments)) });
+    Atomics.store(answered, 0, id);
+    Atomics.notify(answered, 0);
+  });
 });
 
 async function answerTo(segments: readonly RunSegment[]): Promise<ThreadAnswer> {
