@@ -209,7 +209,7 @@ writeFileSync(
     'dist/handbook/lazy.js',
     'dist/handbook/theorems.cjs',
     'dist/external/adapter.py',
-    'dist/external/_torch_schedule.py',
+    'dist/external/_adapter.py',
     'dist/data/fashion-mnist.bin.gz',
     'node_modules/mathjs/package.json',
     ...['package.json', 'math.js', 'math.js.LICENSE.txt'].map((name) => `node_modules/mathjs/lib/browser/${name}`),
@@ -251,7 +251,7 @@ for (const name of readdirSync(chunks)) if (!(`dist/chunks/${name}` in metafile.
 const COPIES = [
   ...listFiles(root, ['src/cli/templates']).map((file) => [file, file.replace('src/', 'dist/')]),
   ['src/engines/external/adapter.py', 'dist/external/adapter.py'],
-  ['src/python/boundlab/_torch_schedule.py', 'dist/external/_torch_schedule.py'],
+  ['src/python/boundlab/_adapter.py', 'dist/external/_adapter.py'],
   ['scenarios/data/fashion-mnist.bin.gz', 'dist/data/fashion-mnist.bin.gz'],
 ];
 for (const [source, target] of COPIES) {

@@ -14,7 +14,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   const [word, ...rest] = line.split(' ');
   const g = rest.map(Number);
   if (word === 'start') x = g.map(kept);
-  if (word === 'set') lr = g[1] * (also === 'hasty' ? 1.9 : 1);
+  if (word === 'set' && rest[0] === 'lr') lr = g[1] * (also === 'hasty' ? 1.9 : 1);
   if (word === 'step') x = x.map((xi, i) => kept(xi - lr * g[i] + (also === 'drifts' ? 1e-5 * Math.random() : 0)));
   if (also === 'prints') console.log('all is well');
   if (also === 'forgets' && word === 'start') x = x.slice(1);
