@@ -90,7 +90,18 @@ function kernelFolder(temporary: string): string {
 const kernelOf = (name: string): string =>
   JSON.parse(readFileSync(join(folder, `${name}.ipynb`), 'utf8')).metadata.kernelspec.name;
 
+/** The notebooks ask for the kernel `deno`, and Jupyter would replace the user's own without a word. */
+function expectNoOtherDeno(): void {
+  const listed = spawnSync('jupyter', ['kernelspec', 'list', '--json'], { encoding: 'utf8' });
+  const installed = listed.status === 0 ? JSON.parse(listed.stdout).kernelspecs.deno : undefined;
+  if (installed && !installed.spec.argv[0].includes('boundlab-deno-'))
+    fail(
+      `Jupyter already has another kernel "deno", in ${installed.resource_dir}. Use it, or remove it first with: jupyter kernelspec remove deno`,
+    );
+}
+
 function installKernel(temporary: string): never {
+  expectNoOtherDeno();
   const args = [
     'kernelspec',
     'install',

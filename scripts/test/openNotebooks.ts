@@ -10,6 +10,6 @@ if (!app) {
   );
   process.exit(2);
 }
-await build(['tools', 'package']);
+await build(['package']);
 process.argv.push('--open', app);
 await import('./notebooks.ts');

@@ -1,7 +1,7 @@
 /** Tests the script that executes notebooks and exports them as HTML. */
 
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
@@ -68,6 +68,15 @@ describe.runIf(jupyter)('npm run test:external -- notebooks', () => {
     );
     expect(kernelspecs.deno).toMatchObject({ resource_dir: join(folder, 'kernels', 'deno') });
     expect(kernelspecs.deno.spec.interrupt_mode).toBe('message');
+  });
+
+  it("does not replace the user's own kernel", () => {
+    const own = join(folder, 'own', 'kernels', 'deno');
+    mkdirSync(own, { recursive: true });
+    writeFileSync(join(own, 'kernel.json'), '{ "argv": ["deno"], "display_name": "Mine", "language": "typescript" }');
+    const env = { ...process.env, JUPYTER_DATA_DIR: join(folder, 'own') };
+    expect(spawnSync('node', ['scripts/test/notebooks.ts', '--install-kernel'], { env }).status).toBe(2);
+    expect(readFileSync(join(own, 'kernel.json'), 'utf8')).toContain('Mine');
   });
 
   it('fails on an exception', { timeout: 120_000 }, () => {

@@ -21,7 +21,9 @@ export function pathBelow(folder: string, file: string): string | undefined {
  * braces after them are special, so a folder may be called `draft (2)`. A pattern without a match is returned as it is.
  */
 export async function expandFilePattern(argument: string): Promise<string[]> {
-  if (!argument.includes('*') || !isTheoremFile(argument) || existsSync(argument)) return [argument];
+  // The extension may be a choice, as in *.{ts,js}.
+  const withFirstChoice = argument.replace(/\{([^,{}]*)[^{}]*\}$/, '$1');
+  if (!argument.includes('*') || !isTheoremFile(withFirstChoice) || existsSync(argument)) return [argument];
 
   const path = withSlashes(argument);
   const folder = path.slice(0, path.lastIndexOf('/', path.indexOf('*')) + 1);

@@ -24,8 +24,8 @@ describe('boundlab cluster submit', () => {
     ],
     [
       'any other rejection',
-      'echo "sbatch: error: Batch job submission failed: Requested node configuration is not available" >&2; exit 1',
-      'boundlab cluster submit: error: Slurm rejected the job: "Batch job submission failed: Requested node configuration is not available"',
+      'printf "sbatch: error: %s\\n" QOSMaxSubmitJobPerUserLimit "Batch job submission failed: Job violates accounting/QOS policy" >&2; exit 1',
+      'boundlab cluster submit: error: Slurm rejected the job: "QOSMaxSubmitJobPerUserLimit. Batch job submission failed: Job violates accounting/QOS policy"',
     ],
   ])('prints one error for %s', (_, sbatch, message) => {
     const folder = folderWith({ sbatch, sinfo: 'echo main; echo gpu', squeue: '' });

@@ -16,6 +16,7 @@ it.each(['a.ts', 'größe (1)/a.ts', 'work at home/a.ts'])('finds %s in a stack 
 
 it.each([
   ['*.ts', ['a.ts', 'b.ts']],
+  ['*.{ts,js}', ['a.ts', 'b.ts']],
   ['draft (2)/*.ts', ['draft (2)/e.ts']],
   ['* (2)/e.ts', ['draft (2)/e.ts']],
   ['**/*.ts', ['a.ts', 'b.ts', 'draft (2)/e.ts']],
