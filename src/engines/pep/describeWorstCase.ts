@@ -72,12 +72,12 @@ export function describeExcess(
 /** Describes worst cases that are below the bound, but are extrapolated to cross it at a longer horizon. */
 export function describeCrossing(
   underTest: TheoremUnderTest,
-  { last, horizon }: NonNullable<BoxSearch['crossing']>,
+  { last, horizon, nextRatio }: NonNullable<BoxSearch['crossing']>,
 ): Suspicion {
   const location = describeLocation(underTest, last.worstCase.worst);
   const size = isDifference(last.worstCase) ? 'is below' : `is ${Number(last.ratio.toPrecision(3))} of`;
   const reason = `${location}, the worst case ${size} the bound, and rises so fast that it may exceed it after about ${steps(horizon)}`;
-  return { ratio: last.ratio, reason };
+  return { ratio: nextRatio ?? last.ratio, reason };
 }
 
 /** Says how many worst cases were discarded, if any, and gives the reason for the first. */

@@ -33,7 +33,12 @@ export type Solve = (draw: Draw, horizon: number, maxConditions: number) => BoxP
 export interface BoxSearch {
   readonly points: readonly BoxPoint[];
   /** If the ratio still rises at the last point, and seems to reach 1: that point, and the estimated horizon. */
-  readonly crossing?: { readonly last: BoxPoint; readonly horizon: number };
+  readonly crossing?: {
+    readonly last: BoxPoint;
+    readonly horizon: number;
+    /** For a small ratio that grows like a power: its estimate at twice the last horizon. */
+    readonly nextRatio?: number;
+  };
 }
 
 /** A ratio above this ends the search. */
@@ -208,7 +213,7 @@ function earliestPowerCrossing(rays: readonly BoxPoint[][], longest: number): Bo
     if (!isPower || last.ratio >= NEAR_BOUND) return [];
     const doublings = Math.ceil(-Math.log2(last.ratio) / exponent);
     const horizon = last.worstCase.worst.horizon * pow(2, doublings);
-    return horizon <= longest ? [{ last, horizon }] : [];
+    return horizon <= longest ? [{ last, horizon, nextRatio: last.ratio * pow(2, exponent) }] : [];
   });
   return crossings.sort((a, b) => a.horizon - b.horizon)[0];
 }
