@@ -11,7 +11,7 @@ import { explainWorstCase } from '../output/format/worstCase.ts';
 import { codeBlock } from '../output/statement/markdown.ts';
 
 /** The values that have a text. */
-export type Typeset = Theorem | TheoremDefinition | TheoremAt | CheckResult | WorstCaseResult;
+type Typeset = Theorem | TheoremDefinition | TheoremAt | CheckResult | WorstCaseResult;
 
 /** Returns undefined for any other value. */
 export function cellMarkdown(value: unknown): string | undefined {
