@@ -32,7 +32,7 @@ export const contradictingLabels = scenario({
   build({ rows, minimizer, start }) {
     const longest = Math.max(...rows.map((row) => Math.hypot(...row)));
     const linearTerms = rows.flatMap((row) => [row.map((a) => -a / 2), row.map((a) => a / 2)]);
-    return planted(
+    const problem = planted(
       rows.flatMap((row) => [ridges(logCosh, [row]), ridges(logCosh, [row])]),
       { minimizer, start, linearTerms },
       {
@@ -42,5 +42,6 @@ export const contradictingLabels = scenario({
         sigma2: roundedUp(meanSquare(linearTerms)),
       },
     );
+    return { ...problem, hessians: 'losses' as const };
   },
 });

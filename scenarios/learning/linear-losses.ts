@@ -38,6 +38,7 @@ export const linearLosses = scenario({
       start,
       objective: meanObjective(components),
       components,
+      hessians: 'losses' as const,
       constants: {
         n: examples.length,
         L,

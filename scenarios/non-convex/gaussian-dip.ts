@@ -27,6 +27,7 @@ export const gaussianDip = scenario({
     'regularizable',
     'sublevel-radius(R)',
     'nonnegative',
+    'bounded-above(F)',
   ],
   instance: record({ start: real(-8, 8) }),
 
@@ -39,7 +40,7 @@ export const gaussianDip = scenario({
       objective: separable(gaussianDipLink, [1]),
       leastCurvature: (A, [x]) => curvature(A, x),
       cubicStep: (A, [x], g, M, out) => regularizedStep(A, [curvature(A, x)], g, M, out),
-      constants: { L: 1, G: Math.exp(-1 / 2), M: STEEPEST_CURVATURE, R: Math.abs(start) },
+      constants: { L: 1, G: Math.exp(-1 / 2), M: STEEPEST_CURVATURE, R: Math.abs(start), F: 1 },
     };
   },
 });

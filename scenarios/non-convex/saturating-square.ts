@@ -10,7 +10,7 @@ import { saturating } from '../shared/functions/links.ts';
 export const saturatingSquare = scenario({
   title: 'A square that saturates',
   formula: 'f(x) = weight*x^2/(1 + x^2)',
-  satisfies: ['smooth(L)', 'minimizer', 'quasar-convex(gamma)'],
+  satisfies: ['smooth(L)', 'minimizer', 'quasar-convex(gamma)', 'bounded-above(F)'],
   instance: record({ weight: positive(0.1, 10), start: real(-10, 10) }),
 
   build({ weight, start }) {
@@ -20,7 +20,7 @@ export const saturatingSquare = scenario({
       minimizer: [0],
       minimum: 0,
       objective: separable(saturating, [weight]),
-      constants: { L: 2 * weight, gamma: safelyBelow(Math.min(1, 2 / (1 + start ** 2))) },
+      constants: { L: 2 * weight, gamma: safelyBelow(Math.min(1, 2 / (1 + start ** 2))), F: weight },
     };
   },
 });

@@ -22,7 +22,14 @@ import {
 export const sumOfCosines = scenario({
   title: 'Sum of cosines',
   formula: 'f(x) = sum_i weights_i*(1 - cos(<rows_i, x - center>))',
-  satisfies: ['smooth(L)', 'lipschitz(G)', 'minimizer', 'coordinates(d)', 'coordinate-smooth(Lmax, d)'],
+  satisfies: [
+    'smooth(L)',
+    'lipschitz(G)',
+    'minimizer',
+    'coordinates(d)',
+    'coordinate-smooth(Lmax, d)',
+    'bounded-above(F)',
+  ],
   instance: filter(
     record(
       {
@@ -56,6 +63,7 @@ export const sumOfCosines = scenario({
         G: safelyAbove(rows.reduce((sum, row, i) => sum + weights[i] * lengthOf(row), 0)),
         d: center.length,
         Lmax: L,
+        F: safelyAbove(weights.reduce((sum, weight) => sum + 2 * weight, 0)),
       },
     };
   },

@@ -4,10 +4,10 @@
 
 import { expect, it } from 'vitest';
 import { check } from '../../src/index.ts';
+import { hessianAt, impliesHessian } from '../../src/model/problems/functions/hessian.ts';
 import { sample } from '../../src/model/problems/generators.ts';
 import type { Objective, Problem } from '../../src/model/problems/problem.ts';
 import { preciseField } from '../../src/model/simulation/arithmetics.ts';
-import { hessianAt, impliesHessian } from '../../src/model/simulation/dense/hessian.ts';
 import { floatField } from '../../src/numerics/spaces/float64.ts';
 import type { Field, Scalar } from '../../src/numerics/spaces/space.ts';
 import { library } from '../support/library.ts';

@@ -1,8 +1,8 @@
 /** The oracles of a problem as functions of plain arrays, which is how a user's code calls them. */
 
 import { MissingOracleError } from '../../common/errors.ts';
+import { hessianTimes } from '../../model/problems/functions/hessian.ts';
 import type { Problem } from '../../model/problems/problem.ts';
-import { hessianTimes } from '../../model/simulation/dense/hessian.ts';
 import { plainKernels } from '../../numerics/kernels.ts';
 import { floatField } from '../../numerics/spaces/float64.ts';
 import { expectDimension } from '../reproduce/problem/penalty.ts';

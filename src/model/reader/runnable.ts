@@ -2,14 +2,24 @@
 
 import { DefinitionError } from '../../common/errors.ts';
 import type { Expr } from '../../language/ir/nodes.ts';
-import { isApply, isQuery, subexpressions } from '../../language/ir/traverse.ts';
+import { constantIndex, isApply, isQuery, subexpressions } from '../../language/ir/traverse.ts';
 import { fail } from '../../language/syntax/source.ts';
 import type { Theorem } from '../definitions/theorem.ts';
 import { unsupported } from '../simulation/compile/context.ts';
+import { HESSIAN_HINT } from '../simulation/compile/coordinates.ts';
 import { compiledRule } from '../simulation/compile/method.ts';
 import { consequencesOf } from './assumptions/assumptions.ts';
 import { partsOf } from './assumptions/implied.ts';
 import type { FieldName } from './subjects/subject.ts';
+
+/** Returns a Hessian among the operands of a node, unless the node applies it or its inverse to a vector. */
+function hessianAsMatrix(expr: Expr): Expr | undefined {
+  const isProduct = isApply(expr, 'matmul') && expr.type.kind === 'vector';
+  if (isProduct ? expr.args[1].type.kind === 'vector' : isInverse(expr)) return undefined;
+  return expr.args.map((arg) => (isInverse(arg) ? arg.args[0] : arg)).find((arg) => isQuery(arg, 'hessian'));
+}
+
+const isInverse = (expr: Expr): boolean => isApply(expr, 'matrixPower') && constantIndex(expr.args[1]) === -1;
 
 /**
  * @throws {@link CompileError} at a formula that needs the evaluator of systems.
@@ -24,7 +34,11 @@ export function expectRunnable({ method, iterated, measures, assumptions, proble
   const call = partsOf(rule).some(isOperator) ? undefined : ofClaims.find(isOperator);
   if (call) fail(call.span, 'the method has no such operator', 'A product needs a *, or a \\cdot in LaTeX.');
   const facts = consequencesOf(assumptions.map(({ property }) => ({ name: property, constants: [] })));
-  if (problem || facts.has('quadratic')) return;
+  if (problem) return;
+  // Only a system limits the dimension of its problems, which a whole Hessian needs.
+  const matrix = [...partsOf(rule), ...ofClaims].map(hessianAsMatrix).find(Boolean);
+  if (matrix) unsupported(matrix, HESSIAN_HINT);
+  if (facts.has('quadratic')) return;
   if (iterated && partsOf(rule).some((part) => isQuery(part, 'gradient', 'sample')))
     throw new DefinitionError({
       where: at('claim'),

@@ -293,6 +293,7 @@ export class OwnFunction {
       minimizer,
       minimum,
       objective,
+      hessians: 'objective',
       extraConstants: Object.fromEntries(constants),
       ofStart,
       facts: {

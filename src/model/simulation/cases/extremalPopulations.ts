@@ -5,10 +5,12 @@ import { sample } from '../../problems/generators.ts';
 import type { LabeledTestCase } from '../run/testRunner.ts';
 import { buildSetup } from '../setup/buildSetup.ts';
 import { isTested, requirementsOf, satisfiesAll } from '../setup/registry.ts';
-import type { ComposedInstance } from '../setup/testCase.ts';
+import type { ComposedInstance, TestCase } from '../setup/testCase.ts';
 import type { TheoremUnderTest } from '../setup/theoremUnderTest.ts';
-import { lacksEmpiricalStep } from '../setup/training.ts';
+import { lacksEmpiricalStep, PROBE, REPLACED } from '../setup/training.ts';
 import { chooseParameters } from './generateTestCase.ts';
+import { isNoisy } from './missingOracles.ts';
+import { RAMPED_LOSSES, RESISTING_SIZE, resistingCase, withKnots } from './resistingLosses.ts';
 import { scenarioCombinations } from './scenarioCombinations.ts';
 import { ruledOut } from './userTestCase.ts';
 
@@ -36,16 +38,20 @@ const POPULATIONS = [
 /** Longer runs are also sampled, if they cannot be enumerated. */
 const LONGEST_ENUMERATED = 4;
 
-/** Returns the test cases that satisfy the hypotheses of a theorem on generalization. All else in them is random. */
-export function extremalPopulations(underTest: TheoremUnderTest, seed: number): LabeledTestCase[] {
-  const { id, library, theorem } = underTest;
-  if (!theorem.training || theorem.problem) return [];
+function satisfiesAssumptions({ id, library, theorem }: TheoremUnderTest, scenario: string): boolean {
   const required = requirementsOf(library, theorem, `theorem ${id}`).flatMap(({ assumption, requirement }) =>
     assumption.axis === 'objective' ? requirement.fact : [],
   );
+  return satisfiesAll(library, library.scenarios[scenario], required);
+}
+
+/** Returns the test cases that satisfy the hypotheses of a theorem on generalization. All else in them is random. */
+export function extremalPopulations(underTest: TheoremUnderTest, seed: number): LabeledTestCase[] {
+  const { library, theorem } = underTest;
+  if (!theorem.training || theorem.problem) return [];
   const admitted = POPULATIONS.filter(
     ({ objective: { scenario } }) =>
-      isTested(library, scenario, 'objective') && satisfiesAll(library, library.scenarios[scenario], required),
+      isTested(library, scenario, 'objective') && satisfiesAssumptions(underTest, scenario),
   );
   return admitted.flatMap(({ objective, sizes }) =>
     sizes.flatMap(({ n, T }, i): LabeledTestCase[] => {
@@ -64,6 +70,32 @@ export function extremalPopulations(underTest: TheoremUnderTest, seed: number): 
       ];
     }),
   );
+}
+
+/**
+ * Returns a test case whose curvature lies between the two runs of a claim on stability, if that drives them apart.
+ * Each parameter is at the upper end of its range, since the effect needs a long step and much momentum.
+ */
+export function resistingPopulations(underTest: TheoremUnderTest, seed: number): LabeledTestCase[] {
+  const { library, theorem } = underTest;
+  const isOnStability = theorem.measures.some(({ training }) => training?.set === 'fixed');
+  if (!isOnStability || theorem.problem || theorem.training!.hasWorkers || theorem.parameters.n?.kind !== 'range')
+    return [];
+  if (!(RAMPED_LOSSES in library.scenarios) || !satisfiesAssumptions(underTest, RAMPED_LOSSES)) return [];
+  const { instance } = withKnots({ instance: randomInstance(underTest, seed), parameters: {} }, [0, 0], 1);
+  const upperEnds = Object.fromEntries(Object.keys(theorem.parameters).map((name) => [name, 1]));
+  // The last example replaces the first, and is also the test example.
+  const examples = { [REPLACED]: 1, ...(PROBE in theorem.parameters && { [PROBE]: 2 }) };
+  const caseOfSize = (n: number): TestCase | undefined => {
+    const parameters = chooseParameters(underTest, instance, upperEnds, { ...examples, n, T: 2 });
+    return parameters && { instance, parameters };
+  };
+  const small = caseOfSize(2);
+  const linear = caseOfSize(RESISTING_SIZE);
+  if (!small || !linear || isNoisy(underTest, small)) return [];
+  const testCase = resistingCase(underTest, linear);
+  if (!testCase || ruledOut(underTest, testCase) !== undefined) return [];
+  return [{ testCase, scenario: RAMPED_LOSSES, origin: 'extremal' }];
 }
 
 function randomInstance(underTest: TheoremUnderTest, seed: number): ComposedInstance {

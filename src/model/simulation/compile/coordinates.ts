@@ -8,12 +8,14 @@
 
 import { DIMENSION, reference, variable } from '../../../language/ir/build.ts';
 import type { Expr, ExprOf, Variable } from '../../../language/ir/nodes.ts';
-import { boundBy, contains, freeVariables, isScalar, keyOf, mentions } from '../../../language/ir/traverse.ts';
+import { boundBy, contains, freeVariables, isQuery, isScalar, keyOf, mentions } from '../../../language/ir/traverse.ts';
 import type { DenseValue } from '../../../numerics/denseValues.ts';
 import type { Field, Vector } from '../../../numerics/spaces/space.ts';
 import { type DenseCode, DenseCompiler, Evaluation } from '../dense/evaluator.ts';
 import { type Compiler, unsupported } from './context.ts';
 import type { Code } from './frame.ts';
+
+export const HESSIAN_HINT = 'The Hessian can be applied to a vector, as in ∇²f(x)*v or ∇²f(x)^-1*v.';
 
 /** Tests whether a node reads the run or the problem, or is a sum over their iterations or components. */
 function readsRun(expr: Expr): boolean {
@@ -49,14 +51,10 @@ export function compileDense(compiler: Compiler, expr: Expr): Code<DenseValue> {
       const boundInArgs = boundBy(part) ? new Set([...bound, boundBy(part)!]) : bound;
       return { ...part, args: part.args.map((arg) => extractInputs(arg, boundInArgs)) };
     }
-    if (part.type.kind === 'matrix')
-      unsupported(part, 'The Hessian can be applied to a vector, as in ∇²f(x)*v or ∇²f(x)^-1*v.');
+    if (part.type.kind === 'matrix' && !isQuery(part, 'hessian')) unsupported(part, HESSIAN_HINT);
     // Equal expressions have the same key, and share an input.
     const input = inputsByKey.get(keyOf(part)) ?? variable('input', 'parameter', { type: part.type });
-    if (!inputs.has(input)) {
-      const code = isScalar(part) ? compiler.scalar(part) : coordinatesOf(compiler.vector(part));
-      inputs.set(input, code);
-    }
+    if (!inputs.has(input)) inputs.set(input, compileInput(compiler, part));
     inputsByKey.set(keyOf(part), input);
     return reference(input, [], part.span);
   };
@@ -69,6 +67,13 @@ export function compileDense(compiler: Compiler, expr: Expr): Code<DenseValue> {
     const evaluation = new Evaluation((input) => inputs.get(input)!(run));
     return program(evaluation);
   };
+}
+
+function compileInput(compiler: Compiler, expr: Expr): Code<DenseValue> {
+  if (isScalar(expr)) return compiler.scalar(expr);
+  if (!isQuery(expr, 'hessian')) return coordinatesOf(compiler.vector(expr));
+  const x = compiler.vector(expr.args[0]);
+  return (run) => run.oracle.hessianMatrix(x(run));
 }
 
 const coordinatesOf =

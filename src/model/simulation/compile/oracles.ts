@@ -155,11 +155,14 @@ export function writeHessianProduct(
   const hessian = isInverse ? matrix.args[0] : matrix;
   if (!isQuery(hessian, 'hessian')) return false;
   c.builder.loops.fixedVectors.delete(out);
-  // Only quadratics have the oracle for products, and their Hessian is the same at every point.
-  const inputs = (isInverse ? [hessian.args[0], vector] : [vector]).map(c.vector);
-  const call: OracleCall = isInverse
-    ? (run, x, result) => run.oracle.newtonDirection(x, inputs[1](run), result)
-    : (run, v, result) => run.oracle.hessian(v, result);
+  const [point] = hessian.args;
+  // The Hessian of a quadratic is the same at every point, so a product computes no point that is not at hand.
+  const isAtHand = point.op === 'variable' && ['state', 'local'].includes(point.variable.role);
+  const x = isInverse || isAtHand ? c.vector(point) : undefined;
+  const inputs = [c.vector(vector), ...(x ? [x] : [])];
+  const product: OracleCall = (run, v, result) =>
+    x && run.oracle.isDifferentiated ? run.oracle.hessianProduct(x(run), v, result) : run.oracle.hessian(v, result);
+  const call: OracleCall = isInverse ? (run, g, result) => run.oracle.newtonDirection(x!(run), g, result) : product;
   emitCall(c, call, inputs, out, level);
   return true;
 }

@@ -15,9 +15,10 @@ import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
 import type { Method } from '../../definitions/method.ts';
 import type { Training, TrainingSet } from '../../definitions/methodContext.ts';
 import type { DeclaredCase, Theorem, TheoremStatement } from '../../definitions/theorem.ts';
+import { meanObjective } from '../../problems/functions/sum.ts';
 import { oracleOf } from '../../problems/oracle.ts';
 import type { ConcreteProblem } from '../../problems/oracleDefinition.ts';
-import { type Problem, partOfProblem } from '../../problems/problem.ts';
+import { type Objective, type Problem, partOfProblem } from '../../problems/problem.ts';
 import { UNIFORM_SAMPLING } from '../../problems/problemSetup.ts';
 import type { Interpretation } from './interpret.ts';
 import { proximalOnLine } from './proximalOnLine.ts';
@@ -183,10 +184,19 @@ export function onTrainingSets(population: Interpretation, theorem: Theorem, sco
   return { ...population, oracle, setup: seen, startTraining: start };
 }
 
+type Visitor = (example: number, copies: number) => void;
+
+/** The mean of the current losses. It serves only to differentiate the gradient. */
+const empiricalRisk = (dim: number, losses: () => readonly Objective[]): Objective => ({
+  dim,
+  float64: () => unsupported('the empirical risk has no Hessian'),
+  inArithmetic: (A) => meanObjective(losses()).inArithmetic!(A),
+});
+
 /** Only the parts that are listed here exist. Any other oracle of the population would reveal it to the method. */
 function empiricalProblem(
   whole: ConcreteProblem,
-  { dim, start, proximal, matrices, componentProx, componentMinimum, facts, dataSet }: Problem,
+  { dim, start, proximal, matrices, componentProx, componentMinimum, facts, dataSet, hessians, components }: Problem,
   A: Field,
   { n, m }: { readonly n: number; readonly m: number },
   exampleAt: (position: number) => number,
@@ -196,11 +206,29 @@ function empiricalProblem(
   const term = space.zeros();
   const inOneCall = (count: number, position: (j: number) => number) =>
     dataSet?.meanOf?.(Array.from({ length: count }, (_, j) => exampleAt(position(j)))).float64(plainKernels);
+  /** Visits successive copies of an example together, so that 2,000 copies of one loss cost one gradient. */
+  const forEachExample = (count: number, position: (j: number) => number, visit: Visitor): void => {
+    let example = exampleAt(position(0));
+    let copies = 1;
+    for (let j = 1; j < count; j++) {
+      const next = exampleAt(position(j));
+      if (next !== example) {
+        visit(example, copies);
+        copies = 0;
+      }
+      example = next;
+      copies++;
+    }
+    visit(example, copies);
+  };
   const meanValue = (count: number, position: (j: number) => number, x: Vector): Scalar => {
     const mean = inOneCall(count, position);
     if (mean) return A.of(mean.value(floatsOf(x)));
     let sum = A.of(0);
-    for (let j = 0; j < count; j++) sum = A.add(sum, examples.value(exampleAt(position(j)), x));
+    forEachExample(count, position, (example, copies) => {
+      const loss = examples.value(example, x);
+      sum = A.add(sum, copies === 1 ? loss : A.mul(A.of(copies), loss));
+    });
     return A.div(sum, A.of(count));
   };
   const meanGradient = (count: number, position: (j: number) => number, x: Vector, out: Vector): void => {
@@ -209,12 +237,17 @@ function empiricalProblem(
       mean.gradient(floatsOf(x), floatsOf(out));
       return;
     }
-    examples.gradient(exampleAt(position(0)), x, out);
-    if (count === 1) return;
-    for (let j = 1; j < count; j++) {
-      examples.gradient(exampleAt(position(j)), x, term);
-      space.addScaled(out, A.of(1), term);
+    if (count === 1) {
+      examples.gradient(exampleAt(position(0)), x, out);
+      return;
     }
+    let isFirst = true;
+    forEachExample(count, position, (example, copies) => {
+      examples.gradient(example, x, isFirst ? out : term);
+      if (!isFirst) space.addScaled(out, A.of(copies), term);
+      else if (copies > 1) space.scale(out, A.of(copies));
+      isFirst = false;
+    });
     space.scale(out, A.div(A.of(1), A.of(count)));
   };
   const point = space.zeros();
@@ -236,7 +269,8 @@ function empiricalProblem(
     proximal,
     matrices,
     facts: facts.constrained ? { constrained: [] } : {},
-    objective: { dim, float64: () => unsupported('the empirical risk has no Hessian') },
+    objective: empiricalRisk(dim, () => Array.from({ length: n * m }, (_, j) => components![exampleAt(j)])),
+    ...(hessians === 'losses' && components!.every(({ inArithmetic }) => inArithmetic) && { hessians: 'objective' }),
     ...(isConvexOnLine({ dim, proximal, facts }) && { proximalPoint }),
     ...(m === 1 && {
       componentProx: componentProx && ((field, i, ...args) => componentProx(field, exampleAt(i), ...args)),

@@ -2,18 +2,20 @@
 
 import { differentiating } from '../../../numerics/spaces/differentiating.ts';
 import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
-import { perField } from '../../problems/functions/buildingBlock.ts';
-import { dot } from '../../problems/functions/fieldVectors.ts';
-import type { Objective, Problem } from '../../problems/problem.ts';
+import type { Objective, ProblemData } from '../problemData.ts';
+import { perField } from './buildingBlock.ts';
+import { dot } from './fieldVectors.ts';
 
 /** The properties that imply a continuous Hessian. */
 const TWICE_DIFFERENTIABLE = ['twice-differentiable', 'quadratic', 'hessian-lipschitz', 'self-concordant'];
 
-export const isQuadratic = ({ objective, facts }: Problem): boolean =>
+export const isQuadratic = ({ objective, facts }: ProblemData): boolean =>
   Boolean(objective!.isQuadratic || facts.quadratic);
 
-export const impliesHessian = (problem: Problem): boolean =>
-  isQuadratic(problem) || Object.keys(problem.facts).some((fact) => TWICE_DIFFERENTIABLE.includes(fact.split('@')[0]));
+export const impliesHessian = (problem: ProblemData): boolean =>
+  problem.hessians === 'objective' ||
+  isQuadratic(problem) ||
+  Object.keys(problem.facts).some((fact) => TWICE_DIFFERENTIABLE.includes(fact.split('@')[0]));
 
 /**
  * A continuous Hessian is that of either piece at a knot, so |x| counts as x at 0. With the usual derivative 0, a
