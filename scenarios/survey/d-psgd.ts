@@ -27,7 +27,7 @@ export default {
     explanation:
       'Node $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$ of its own loss, and $\\eta$ is' +
       ' the step size. The mixing matrix $W$ is doubly stochastic, and zero between nodes without a link. The' +
-      ' convex cell takes the gradient step first, and then mixes the results.',
+      ' convex and the non-convex cell take the gradient step first, and then mix the results.',
   },
   cells: {
     'strongly-convex': {
@@ -63,16 +63,14 @@ export default {
       },
     },
     'non-convex': {
-      theorem: 'decentralized/d-psgd',
-      order: '1/√(nT) + n²/T',
-      variant: 'only T varied',
+      theorem: 'decentralized/dsgd-nonconvex',
+      order: '1/√(nT)',
       improvesOn: 'one worker',
+      variant: 'step, then mix',
       rate: {
-        on: ({ T }) => on(threeScales, scaledNoise(1), lazyClique(2), { eta: 0.6 / Math.sqrt(T) }),
-        ...againstT(2048, 65_536),
-        points: 4,
-        runs: 2,
-        note: 'Only T is varied, on 2 workers. The bound shows a speed-up only if T grows like n⁵.',
+        ...againstNT(2, 64, (n, T) =>
+          on(unequal.nonConvex(n), scaledNoise(2.5), lazyClique(n), { eta: 0.7 * Math.sqrt(n / T) }),
+        ),
         yLabel: 'mean squared gradient',
       },
     },
@@ -111,9 +109,19 @@ export default {
   otherTheorems: [
     {
       setting: 'non-convex',
-      theorem: 'decentralized/dsgd-nonconvex',
-      order: '1/√(nT)',
-      note: 'the nodes mix after the step',
+      theorem: 'decentralized/d-psgd',
+      order: '1/√(nT) + n²/T',
+      fullRunOnly: true,
+      variant: 'only T varied',
+      improvesOn: 'one worker',
+      rate: {
+        on: ({ T }) => on(threeScales, scaledNoise(1), lazyClique(2), { eta: 0.6 / Math.sqrt(T) }),
+        ...againstT(2048, 65_536),
+        points: 4,
+        runs: 2,
+        note: 'Only T is varied, on 2 workers. The bound shows a speed-up only if T grows like n⁵.',
+        yLabel: 'mean squared gradient',
+      },
     },
     {
       setting: 'strongly-convex',

@@ -84,6 +84,19 @@ export default {
   },
   otherTheorems: [
     {
+      setting: 'non-convex',
+      theorem: 'momentum/yu-jin-yang-nonconvex',
+      order: '1/√T',
+      note: 'its noise floor has a further factor 1/(1 − β)',
+      rateName: 'published',
+      rate: {
+        on: ({ T }) => on(nonConvex, scaledNoise(4), { beta: 0.9, eta: 0.045 / Math.sqrt(T) }),
+        ...againstT(1024, 262_144),
+        runs: 2,
+        yLabel: 'mean squared gradient',
+      },
+    },
+    {
       setting: 'strongly-convex',
       theorem: 'momentum/heavy-ball-quadratic',
       order: 'k((√κ − 1)/(√κ + 1))^k',
@@ -108,6 +121,7 @@ export default {
       note: 'also for Nesterov’s momentum',
       variant: 'bounded gradients',
       rateName: 'unified',
+      fullRunOnly: true,
       rate: {
         on: ({ T }) => on(nonConvex, scaledNoise(2), { beta: 0.9, s: 0, alpha: 0.1 / Math.sqrt(T) }),
         ...againstT(64, 16_384),

@@ -2,13 +2,16 @@
 
 import type { Finding, NetworkSize, ObservationContext, TopicRow } from 'boundlab/define';
 import {
+  activations,
   addScaled,
   apply,
   eigenvectors,
   norm,
+  type RealActivation,
   type RealVector,
   type Rows,
   randomWeights,
+  singularValues,
   tabulate,
 } from 'boundlab/math';
 import { toRows, toUnitVector } from './shared/classifier.ts';
@@ -74,10 +77,84 @@ const infiniteWidth = ({ width }: NetworkSize): Finding => ({
     'here. The figure shows the training error only.',
 });
 
+const LEAST_SLOPE = 0.75;
+const IMAGES = 8;
+
+/** γz + (1 - γ) tanh z, whose slope lies between γ and 1. Its curvature is at most 0.77 (1 - γ). */
+export const leakyTanh = (gamma: number): RealActivation => ({
+  value: (z) => gamma * z + (1 - gamma) * Math.tanh(z),
+  slope: (z) => 1 - (1 - gamma) * Math.tanh(z) ** 2,
+});
+
+/** Trains the first of two layers on half the squared errors, and returns the norm of the residual at some steps. */
+export function trainFirstLayer(
+  network: Network,
+  { inputs, labels, eta }: { readonly inputs: Matrix; readonly labels: RealVector; readonly eta: number },
+  at: readonly number[],
+): number[] {
+  const norms: number[] = [];
+  for (let k = 0; k <= at.at(-1)!; k++) {
+    const pass = network.forward(inputs);
+    const residuals = outputsOf(pass).map(([output], i) => [output - labels[i]]);
+    if (at.includes(k)) norms.push(norm(residuals.flat()));
+    network.descend(pass, residuals, [eta, 0]);
+  }
+  return norms;
+}
+
+const linearRate = ({ width }: NetworkSize): Finding => ({
+  headline: 'A wide network’s training error falls at a linear rate',
+  theorem: 'networks/two-layer-any-width',
+  label: 'leaky tanh',
+  ablation: 'sigmoid',
+  observe(iterations, context) {
+    const units = 2 * width;
+    const inputs = inOwnBasis(toRows(context.data.rows.slice(0, IMAGES).map(toUnitVector)));
+    const labels = parities(IMAGES, context).map((label) => label / Math.sqrt(IMAGES));
+    const [half] = randomWeights([IMAGES, units / 2], context.random, { variance: () => 1 });
+    // Units of opposite sign cancel, so the initial residual has the norm of the labels, which is 1.
+    const signs = tabulate(units, (j) => (j < units / 2 ? 1 : -1) / Math.sqrt(units));
+    const scales = singularValues(toRows(inputs));
+    const largest = scales[0];
+    const smallest = scales.at(-1)!;
+    context.assume(smallest >= largest / 1000, 'the images are linearly independent');
+    const curvature = 0.77 * (1 - LEAST_SLOPE);
+    const eta = 1 / (2 * largest ** 2 * Math.max(1, (curvature * largest) / (LEAST_SLOPE * smallest) ** 2));
+    const train = (hidden: RealActivation, factor = 1): number[] => {
+      const network = new Network([[...half, ...half], [signs]], { hidden }, context.kernels);
+      return trainFirstLayer(network, { inputs, labels, eta: factor * eta }, iterations);
+    };
+    return {
+      method: train(leakyTanh(LEAST_SLOPE)),
+      ablation: train(activations.sigmoid),
+      ...context.retuned(({ factor }) => train(activations.sigmoid, factor)),
+      bound: iterations.map((k) => context.bound({ eta, gamma: LEAST_SLOPE, s: smallest, k, '|r_0|': 1 })),
+    };
+  },
+  sweep: { k: [0, 6000] },
+  xScale: 'linear',
+  runs: 1,
+  points: 11,
+  xLabel: 'iterations',
+  yLabel: 'norm of the residual',
+  note:
+    `Gradient descent on the first layer of a network with ${2 * width} units, on the squared loss of ${IMAGES} images. ` +
+    'The activation is 0.75 z + 0.25 tanh z, and the step size is the largest that the theorem allows. The control has ' +
+    'sigmoid units, whose slope is at most 1/4.',
+  caveat:
+    'The theorem on lazy training needs a width many orders of magnitude beyond any real network. The bound here ' +
+    'holds at any width, but needs a least slope and at most as many images as pixels. A least slope is not ' +
+    'necessary: plain tanh units train on these images too.',
+  retune: { factor: [1, 10, 30] },
+});
+
 export default {
   name: 'Infinite width',
   group: 'Networks',
   rank: 250,
-  theorems: [{ theorem: 'networks/ntk-two-layer-lazy-training', claim: 'rate', after: 'du2019' }],
-  findings: [infiniteWidth],
+  theorems: [
+    { theorem: 'networks/two-layer-any-width' },
+    { theorem: 'networks/ntk-two-layer-lazy-training', claim: 'rate', after: 'du2019' },
+  ],
+  findings: [linearRate, infiniteWidth],
 } satisfies TopicRow;

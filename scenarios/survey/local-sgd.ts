@@ -69,15 +69,13 @@ export default {
       },
     },
     'non-convex': {
-      theorem: 'distributed/local-sgd-heterogeneous-nonconvex',
-      claim: 'rate',
-      after: 'koloskova2020',
+      theorem: 'distributed/local-sgd-yu-jin-yang',
       order: '1/√(nT)',
       improvesOn: 'one worker',
       variant: 'different data',
       rate: {
         ...againstNT(2, 64, (n, T) =>
-          on(unequal.nonConvex(n), scaledNoise(2.5), { H: 2, eta: 0.9 * Math.sqrt(n / T) }),
+          on(unequal.nonConvex(n), scaledNoise(2.5), { H: 2, eta: 0.44 * Math.sqrt(n / T) }),
         ),
         yLabel: 'mean squared gradient',
       },
@@ -113,12 +111,23 @@ export default {
   },
   otherTheorems: [
     {
+      setting: 'non-convex',
+      theorem: 'distributed/local-sgd-heterogeneous-nonconvex',
+      claim: 'rate',
+      after: 'koloskova2020',
+      order: '1/√(nT)',
+      fullRunOnly: true,
+      variant: 'different data',
+      note: 'it allows longer steps than the published bound',
+    },
+    {
       setting: 'convex',
       theorem: 'distributed/local-sgd-identical-convex',
       order: '1/√(nT)',
       restriction: 'iid',
       improvesOn: 'one worker',
       rateName: 'iid',
+      fullRunOnly: true,
       rate: {
         ...againstNT(1, 64, (M, T) => on(convex, scaledNoise(0.3), { H: 2, M, eta: 2 * Math.sqrt(M / T) })),
         yLabel: 'gap of the average',
@@ -131,6 +140,7 @@ export default {
       restriction: 'iid',
       improvesOn: 'one worker',
       rateName: 'iid',
+      fullRunOnly: true,
       rate: {
         ...againstNT(1, 32, (M, T) => on(nonConvex, scaledNoise(2.5), { H: 2, M, eta: 0.9 * Math.sqrt(M / T) })),
         yLabel: 'mean squared gradient',

@@ -7,7 +7,11 @@ export default {
   name: 'Schedules',
   group: 'Training',
   rank: 350,
-  theorems: [{ theorem: 'schedule/any-schedule-last-iterate-exact', after: 'zamani2023' }],
+  theorems: [
+    { theorem: 'schedule/any-schedule-last-iterate-exact', after: 'zamani2023' },
+    { theorem: 'sgd/epoch-gd-step-decay' },
+    { theorem: 'sharpness/warmup-lowers-sharpness', after: 'lewkowycz2020' },
+  ],
   findings: [
     {
       headline: 'With linear decay, the last iterate has the rate 1/√T',

@@ -2,22 +2,10 @@
 
 import type { Finding, NetworkSize, ObservationContext, TopicRow } from 'boundlab/define';
 import { activations, pow, type RealActivation, tabulate } from 'boundlab/math';
-import { toUnitVector } from './shared/classifier.ts';
-import { type Matrix, Network, squaredGradients, type Vector } from './shared/network.ts';
+import { randomOrthogonal, toUnitVector } from './shared/classifier.ts';
+import { type Matrix, Network, squaredGradients } from './shared/network.ts';
 
 type Context = ObservationContext;
-
-/** Draws an orthogonal matrix by the modified Gram-Schmidt process. */
-function randomOrthogonal(size: number, { random, kernels }: Context): Matrix {
-  const rows: Vector[] = [];
-  while (rows.length < size) {
-    const row = kernels.copyIn(new Float64Array(size).map(() => random.normal()));
-    for (const earlier of rows) kernels.addScaled(row, -kernels.dot(row, earlier), earlier);
-    row.set(toUnitVector(row));
-    rows.push(row);
-  }
-  return rows;
-}
 
 const isOrthogonal = (matrix: Matrix, { kernels }: Context): boolean =>
   matrix.every((a, i) => matrix.slice(0, i + 1).every((b, j) => Math.abs(kernels.dot(a, b) - Number(i === j)) < 1e-9));

@@ -58,7 +58,7 @@ export const METHODS: readonly Entry[] = [
   ['Leader SGD', 'leader-sgd:non-convex', BATCH, { p: 3, lambda: 1 }, 'eta'],
   ['GRAWA', 'grawa:non-convex:nonconvex', BATCH, { p: 3 }, 'eta'],
   ['Local SGD', 'local-sgd:non-convex:iid', BATCH, { M: 4, H: 2 }, 'eta'],
-  ['D-PSGD', 'd-psgd:non-convex', RING, {}, 'eta'],
+  ['D-PSGD', 'd-psgd:non-convex:other', RING, {}, 'eta'],
   ['MATCHA', 'decentralized/matcha', RING, { alpha: 0.5, m: 2 }, 'eta'],
   ['AL-DSGD', 'decentralized/al-dsgd', RING, { omega1: 0.001, omega2: 0.001 }, 'eta'],
 ];

@@ -12,16 +12,19 @@ describe('an experiment on networks', () => {
     expect(controls[0].points.at(-1)!.measured).toBeGreaterThanOrEqual(3 * points.at(-1)!.bound!);
   });
 
-  it.each(oneIn(7, withTheorem, ({ row }) => row))(
-    'fails with a twentieth of its bound: $headline',
-    ({ row, ...finding }) => {
-      const observe: ExperimentSpec['observe'] = (values, context) => {
-        const curves = finding.observe!(values, context);
-        return { ...curves, bound: curves.bound.map((bound) => bound / 20) };
-      };
-      expect(runFinding(row, { ...finding, observe }, 1).experiment.status).toBe('bound exceeded');
-    },
-  );
+  it.each(
+    oneIn(
+      7,
+      withTheorem.filter(({ observe }) => observe),
+      ({ row }) => row,
+    ),
+  )('fails with a twentieth of its bound: $headline', ({ row, ...finding }) => {
+    const observe: ExperimentSpec['observe'] = (values, context) => {
+      const curves = finding.observe!(values, context);
+      return { ...curves, bound: curves.bound.map((bound) => bound / 20) };
+    };
+    expect(runFinding(row, { ...finding, observe }, 1).experiment.status).toBe('bound exceeded');
+  });
 
   it('has the same result whether or not another has trained the classifier', () => {
     const resultOf = (rows: string[], seed: number) =>

@@ -3,9 +3,12 @@
  * fail.
  */
 import { describe, expect, it } from 'vitest';
+import { remainingError } from '../../scenarios/survey/dynamical-isometry.ts';
+import { leakyTanh, trainFirstLayer } from '../../scenarios/survey/infinite-width.ts';
 import { lossesOnPath } from '../../scenarios/survey/landscape.ts';
 import { countForSubsetSum } from '../../scenarios/survey/lottery-tickets.ts';
 import { highestLosses } from '../../scenarios/survey/mode-connectivity.ts';
+import { normalizedGaps } from '../../scenarios/survey/normalization.ts';
 import { perturbation } from '../../scenarios/survey/pruning.ts';
 import { factorize, roundingError } from '../../scenarios/survey/quantization.ts';
 import { RELU, toRows } from '../../scenarios/survey/shared/classifier.ts';
@@ -14,6 +17,7 @@ import { survey } from '../../src/api/survey/survey.ts';
 import {
   activations,
   addScaled,
+  diagonal,
   dot,
   layers,
   mean,
@@ -131,6 +135,38 @@ describe('the code of an experiment has the theorem’s values on a small case:'
       on({ N: 2, w: [2, 2, 1, 1], x: [...x, 0], a, sigma }),
     );
     expect(mean(squares)).toBeCloseTo(right, 12);
+  });
+
+  it('training at any width', () => {
+    const X = [
+      [1, 0],
+      [0, 1],
+    ];
+    const W0 = normalRows(2, 2);
+    const v = [0.6, -0.8];
+    const network = new Network([W0, [v]], { hidden: leakyTanh(0.75) }, kernels);
+    const outputs = outputsOf(network.forward(toMatrix(X)));
+    // The inputs are orthonormal and the residuals are small, so the theorem's step size is h/2.
+    const y = outputs.map(([output]) => output + 0.5);
+    const [residual] = trainFirstLayer(network, { inputs: toMatrix(X), labels: y, eta: 0.5 }, [3]);
+    const { left } = sidesOf('networks/two-layer-any-width', on({ X, y, W0, u: v, gamma: 0.75, h: 1, k: 3 }));
+    expect(residual).toBeCloseTo(left, 12);
+  });
+
+  it('orthogonal initialization', () => {
+    // Each layer is the identity, so the initial output is 1. In the theorem it is Z/sqrt(1 + Z^2/m).
+    const identity = diagonal([1, 1, 1, 1]);
+    const error = remainingError([identity, identity, identity], { error: 0.1, h: 0.5, steps: 2 }, kernels);
+    const testCase = on({ Y: [[1.1]], Z: [[2 / Math.sqrt(3)]], N: 3, m: 4, h: 0.5, k: 2 });
+    expect(error).toBeCloseTo(sidesOf('networks/init-orthogonal-convergence-rate', testCase).left, 12);
+  });
+
+  it('batch normalization', () => {
+    const lambda = [1, 0.3];
+    const problem = { S: diagonal(lambda), u: [1, 0.5], start: [2, -1] };
+    const [gap] = normalizedGaps(problem, (scale, size) => scale / (2 * size), [3]);
+    const testCase = on({ lambda, u: problem.u, w0: problem.start, k: 3 });
+    expect(gap).toBeCloseTo(sidesOf('networks/batch-normalization-least-squares', testCase).left, 12);
   });
 
   it('local minima', () => {

@@ -117,8 +117,9 @@ function wordOfGeneralization(place: Place): Restriction | undefined {
 /** Derives the first way in which a claim says something else than its row and its column. */
 function deriveWord(place: Place): string | undefined {
   const { theorem, assumed, further, noise } = readClaim(place);
-  // Its computation runs the method of each row that lists it.
+  // These computations run the method of each row that lists them.
   if (place.theorem === 'adaptive/overfitting') return undefined;
+  if (place.theorem === 'stability/nesterov-exponential') return 'distance';
   if (place.order === 'can fail') return isOwnMethod(place) ? wordOfFailure(place) : 'variant';
   const ofClass = further.filter((property) => !TEXTBOOK.includes(property));
   const known = ofClass.map((property) => OF_ASSUMPTION[property]).find(Boolean);
@@ -132,6 +133,9 @@ function deriveWord(place: Place): string | undefined {
   if (isLargeScope && evaluate(gamma.low, { L: 1 }) === 3) return 'γ ≥ 3L';
   if (ofClass.length > 0) return ofClass[0];
   const row = surveyRows[place.method] as MethodRow;
+  const { alpha } = theorem.parameters;
+  const needsLargeEps = alpha?.kind === 'range' && freeSymbols(alpha.high).includes('eps');
+  if (noise === 'no' && needsLargeEps) return 'no noise, big ε';
   if (noise !== row.noise) return noise === 'no' ? 'no noise' : 'variant';
   const hasOneLoss = row.group === surveyRows.easgd.group && !assumed.includes('finite-sum');
   return hasOneLoss ? 'iid' : undefined;
@@ -139,6 +143,12 @@ function deriveWord(place: Place): string | undefined {
 
 /** Every bound restricts its parameters, and one for non-convex losses also holds for convex ones. */
 const CHANGES_NO_CONCLUSION: readonly Restriction[] = ['γ ≥ 3L', 'non-convex'];
+
+/** With other parameters, or from a nearer start, the same method has a rate on the class. The cell names the cycle. */
+const BEHIND_A_RATE: Readonly<Record<string, readonly string[]>> = {
+  'heavy-ball': ['momentum/heavy-ball-counterexample'],
+  newton: ['second-order/newton-cycle'],
+};
 
 describe.each(selectedRows.filter(isMethodRow))('the row %s', (row) => {
   const cells = listCells([row]);
@@ -162,7 +172,9 @@ describe.each(selectedRows.filter(isMethodRow))('the row %s', (row) => {
     const inOverview = cells.filter(({ setting, implied }) => setting !== 'scaling' && !implied);
     for (const [i, { setting, restriction }] of inOverview.entries())
       if (restriction && !CHANGES_NO_CONCLUSION.includes(restriction))
-        expect(name.includes(' variant') ? name : printed[i], setting).toContain(restriction);
+        expect(name.includes(' variant') ? name : printed[i], setting).toContain(
+          restriction === 'distance' ? 'instability' : restriction,
+        );
   });
 
   it('has the assumption of its rates in its name', () => {
@@ -186,8 +198,7 @@ describe.each(selectedRows.filter(isMethodRow))('the row %s', (row) => {
         ({ order, setting }) => order === 'can fail' && cells.find((cell) => cell.setting === setting)!.order !== order,
       )
       .map(({ id }) => id);
-    // With other parameters, the same method has a rate on the whole class. The cell names the cycle.
-    const expected = row === 'heavy-ball' ? ['momentum/heavy-ball-counterexample'] : [];
+    const expected = BEHIND_A_RATE[row] ?? [];
     expect(hidden, 'Move the counterexample to `cells`, and the rate to `otherTheorems`.').toEqual(expected);
   });
 

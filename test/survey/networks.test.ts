@@ -45,19 +45,24 @@ it('measures a noise floor that is inversely proportional to the batch size', ()
 });
 
 testResults('networks', [
+  ['Exploding gradients', 'landscape/scalar-product-exploding-gradient'],
+  ['Exploding gradients', 'gd/l0l1-clipping-nonconvex'],
   ['Vanishing gradients', 'landscape/scalar-depth-slowdown'],
   ['Vanishing gradients', 'networks/sigmoid-vanishing-gradient'],
   ['Initialization', 'networks/init-he-forward-variance'],
   ['Initialization', 'networks/init-xavier-linear-forward-backward'],
   ['Initialization', 'networks/init-relu-backward-variance'],
+  ['Dynamical isometry', 'networks/init-orthogonal-convergence-rate'],
   ['Dynamical isometry', 'networks/init-orthogonal-dynamical-isometry'],
   ['Dynamical isometry', 'networks/mean-field-correlation-depth-scale'],
   ['Residual networks', 'networks/init-resnet-gradient'],
   ['Residual networks', 'landscape/linear-resnet-no-saddles'],
+  ['Normalization', 'networks/batch-normalization-least-squares'],
   ['Normalization', 'networks/normalization-scale-invariance-norm-growth'],
   ['Normalization', 'networks/batch-normalization-gradient'],
   ['Normalization', 'networks/normalization-auto-rate-tuning-gd'],
   ['Spectral normalization', 'networks/spectral-normalization'],
+  ['Infinite width', 'networks/two-layer-any-width'],
   ['Infinite width', 'networks/ntk-two-layer-lazy-training'],
   ['Saddle points', 'gd/avoids-strict-saddles'],
   ['Saddle points', 'landscape/two-layer-linear-strict-saddles'],
@@ -80,5 +85,7 @@ testResults('networks', [
   ['Large batches', 'distributed/minibatch-sgd-nonconvex'],
   ['Large batches', 'sgd/linear-scaling-rule'],
   ['Schedules', 'schedule/any-schedule-last-iterate-exact'],
+  ['Schedules', 'sgd/epoch-gd-step-decay'],
+  ['Schedules', 'sharpness/warmup-lowers-sharpness'],
   ['Early stopping', 'regularization/early-stopping-vs-ridge'],
 ]);

@@ -55,4 +55,5 @@ export default theorem({
 
   notes:
     '(L0, L1)-smooth: the curvature is at most L0 + L1 |∇f(x)|. The term in 1/sqrt(k) is that of gradient descent on L0-smooth losses. No step is longer than 2/(3 L1).',
+  tier: 'core',
 });

@@ -36,4 +36,5 @@ export default theorem({
   testRanges: { T: '1..4' },
 
   notes: 'After k epochs there were 4 (2^k - 1) steps.',
+  tier: 'core',
 });

@@ -44,4 +44,5 @@ export default theorem({
     'One stage of a warmup. The sharpness is u^2 + v^2 here, the largest curvature where the loss is 0. The bound tends ' +
     'to 2/eta, the sooner the more loss there is at the start. So a rate that grows by less than half in each stage, and ' +
     'waits, takes the sharpness down with it. Set at once beyond 4 over the sharpness, it only raises the sharpness.',
+  tier: 'core',
 });

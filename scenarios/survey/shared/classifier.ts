@@ -147,3 +147,18 @@ export function testLoss(network: Network, context: ObservationContext): number 
   }
   return mean(losses);
 }
+
+/** Draws an orthogonal matrix by the modified Gram-Schmidt process. */
+export function randomOrthogonal(
+  size: number,
+  { random, kernels }: Pick<ObservationContext, 'random' | 'kernels'>,
+): Matrix {
+  const rows: Vector[] = [];
+  while (rows.length < size) {
+    const row = kernels.copyIn(new Float64Array(size).map(() => random.normal()));
+    for (const earlier of rows) kernels.addScaled(row, -kernels.dot(row, earlier), earlier);
+    row.set(toUnitVector(row));
+    rows.push(row);
+  }
+  return rows;
+}

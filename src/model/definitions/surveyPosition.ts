@@ -21,13 +21,14 @@ export const RESTRICTIONS = {
   'one model': 'it is only for one model or family of losses',
   locally: 'it holds only near a minimizer',
   'no noise': 'it needs exact gradients, although the method is stochastic',
+  'no noise, big ε': 'it also needs an ε of the order of the step size times L, far above Adam’s default',
   iid: 'it needs the same data on all workers',
   'γ ≥ 3L': 'it needs a larger scope than Entropy-SGD has in practice',
   'Polyak’s β': 'the counterexample has the step size and the momentum that are best on quadratics',
   'strongly convex': 'the bound on generalization needs strongly convex losses',
   'non-convex': 'it also covers non-convex losses, with decaying step sizes',
   'any method': 'it is true of any method',
-  distance: 'it is on the distance of two runs, and not on a loss',
+  distance: 'it is on the distance of two runs, and not on the generalization gap',
 } as const;
 
 export type Restriction = keyof typeof RESTRICTIONS;

@@ -61,6 +61,7 @@ const WORDS: Partial<Record<Restriction, string>> = {
   'γ ≥ 3L': '',
   'non-convex': '',
   'strongly convex': 'if μ-strongly convex',
+  distance: 'by instability',
   'any method': 'as for any method',
 };
 
@@ -135,22 +136,19 @@ export function formatOverviewRow({ methods, quick }: Overview, row: string, res
 function generalizationLines({ methods, quick }: Overview, results: readonly SurveyLine[]): string[] {
   const cells = methods.flatMap((row) => shownCells(row, quick)).filter(({ setting }) => setting === 'generalization');
   const groups = Map.groupBy(cells, (cell) => paintCell(cell, results).text);
-  const lines: string[] = [];
-  let width = Number.POSITIVE_INFINITY;
+  const gap = ' '.repeat(4);
+  const lines: { text: string; width: number }[] = [];
   for (const [bound, members] of groups) {
     const names = members.map(({ method }) => surveyRows[method].name.split(',')[0]).join(', ');
-    const item = `${paintCell(members[0], results).paint(bound)}: ${names}`;
-    const length = `${bound}: ${names}`.length;
-    const gap = ' '.repeat(4);
-    if (width + gap.length + length <= COLUMNS) {
-      lines[lines.length - 1] += gap + item;
-      width += gap.length + length;
-    } else {
-      lines.push(item);
-      width = length;
-    }
+    const text = `${paintCell(members[0], results).paint(bound)}: ${names}`;
+    const width = `${bound}: ${names}`.length;
+    const line = lines.find((other) => other.width + gap.length + width <= COLUMNS);
+    if (line) {
+      line.text += gap + text;
+      line.width += gap.length + width;
+    } else lines.push({ text, width });
   }
-  return lines;
+  return lines.map(({ text }) => text);
 }
 
 /** Formats what follows the last method: the bounds on generalization, and the key to the marks. */

@@ -111,6 +111,7 @@ const oracle = {
   loss: (k: number, x: Point, out: Point) => write(out, lossGradient(k, x)),
   project: (x: Point, out: Point) => write(out, project(x)),
   newtonDirection: (x: Point, g: Point, out: Point) => write(out, solveHessian(x, g)),
+  shiftedNewtonDirection: (x: Point, g: Point, shift: number, out: Point) => write(out, solveHessian(x, g, shift)),
   cubicStep: (x: Point, g: Point, M: number, out: Point) => write(out, cubicStep(x, g, M)),
   sample: (x: Point, out: Point, random: Stream) => write(out, sample(x, random)),
   componentSample: (i: number, x: Point, out: Point, random: Stream) => write(out, sample(x, random, i)),

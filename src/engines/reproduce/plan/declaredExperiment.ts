@@ -237,9 +237,9 @@ export function demonstratedClaim({ claims }: Theorem, spec: ExperimentSpec, whe
     const advice = names.length > 0 ? suggestKnown(spec.claim ?? '', names) : 'Remove the field "claim".';
     throw new DefinitionError({ where, problem: `the theorem has no claim ${formatValue(spec.claim)}`, advice });
   }
-  const isBelowOneRun = isLowerBound(claim) && 'k' in spec.sweep && spec.without === undefined;
+  const isBelowCurve = isLowerBound(claim) && spec.without === undefined;
   const canRun =
-    isUpperBound(claim) || isBelowOneRun || (spec.without !== undefined && claim.is === '=' && isOfRuns(claim));
+    isUpperBound(claim) || isBelowCurve || (spec.without !== undefined && claim.is === '=' && isOfRuns(claim));
   if (!spec.observe && !canRun)
     throw new DefinitionError({
       where,
