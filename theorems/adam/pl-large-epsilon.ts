@@ -3,7 +3,7 @@ import { adam } from 'boundlab/methods';
 import { quadratic } from 'boundlab/scenarios';
 
 export default theorem({
-  title: 'Adam under the PL inequality: linear rate for a large ε',
+  title: 'Adam with exact gradients and a large ε, under the PL inequality: linear rate',
   summary:
     'With exact gradients and a step size below a multiple of $\\varepsilon/L$, Adam without bias correction converges at a linear rate',
 
@@ -27,7 +27,6 @@ export default theorem({
   },
   claim: 'gap <= max(1 - (1 - beta1)*alpha*mu/B, q)^k*Delta',
 
-  source: 'kingma2015, for the method',
   provenance: {
     derived:
       'Let a = alpha/(eps + sqrt(v)), b = 1 - beta1 and W = <a, m^2>/(2 b). Squaring beta1 m = m+ - b ∇f(x) gives <∇f(x), a+ m+> = W+ + b <a+, ∇f(x)^2>/2 - beta1^2 <a+, m^2>/(2 b). Insert this into the descent lemma, and use alpha/B <= a+ <= min(alpha/eps, a/sqrt(beta2)) and the PL inequality. With c = 1 - b alpha L/eps, this gives gap+ + c W+ <= (1 - b alpha mu/B) gap + r W. So gap + c W contracts. It starts at Delta, and by induction v <= 2 L Delta, which is the bound B.',

@@ -6,7 +6,7 @@ const exact = noNoise({ sigma2: 0 });
 const noiseless = on(bowls(3), exact, { eta: '0.05/L', H: 2, T: 40 });
 
 export default theorem({
-  title: 'Local SGD (FedAvg), heterogeneous non-convex: the bound of Yu, Jin and Yang',
+  title: 'Local SGD (FedAvg), heterogeneous non-convex, with short steps',
   summary:
     'With $H$ local steps and $\\eta \\le 1/(6LH)$, the expected mean squared gradient is at most ' +
     '$\\frac{2\\Delta}{\\eta k} + \\frac{\\eta L\\sigma^2}{n} + \\eta^2L^2(4H\\sigma^2 + 9H^2\\zeta^2)$',

@@ -6,7 +6,7 @@ const parabola = (start: number) => on(quadratic({ spectrum: [1], start: [start]
 const noiseless = on(parabola(1), noNoise({ sigma2: 0 }));
 
 export default theorem({
-  title: 'SGD with momentum, non-convex: the bound of Yu, Jin and Yang',
+  title: 'SGD with momentum, non-convex, as in PyTorch',
   summary:
     'With a step size of order $(1 - \\beta)^2/L$, the expected mean squared gradient is at most ' +
     '$\\frac{2(1 - \\beta)\\Delta}{\\eta k} + O(\\frac{\\eta L\\sigma^2}{(1 - \\beta)^2})$, even if the gradients are unbounded',

@@ -55,7 +55,8 @@ export function findables(library: Library): (id: string) => Findable {
 /** The further theorems of a method's row are specialized, and rank like those of the supplement. */
 function bitsInSurvey(positions: readonly SurveyPosition[]): number {
   const cells = positions.filter((position) => 'method' in position);
-  const leading = cells.filter(({ principal }) => principal);
+  // So is a bound for parameters that nobody uses, even if it leads a cell.
+  const leading = cells.filter(({ principal, restriction }) => principal && restriction !== 'no noise, big ε');
   if (leading.some(({ restriction, order }) => !restriction || order === 'can fail')) return -CELL_BITS;
   return cells.length > 0 && leading.length === 0 ? SUPPLEMENT_BITS : 0;
 }

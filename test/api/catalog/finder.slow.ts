@@ -33,7 +33,7 @@ const FAILED: Asked = [
   ['1407.0202', /^variance-reduction\/saga-/],
   ['(L0,L1)-smoothness', /^(gd\/l0l1-hard-clipping|gd\/l0l1-clipping-nonconvex)$/],
   ['cosine annealing', /^schedule\/cosine-against-linear$/],
-  ['federated averaging non-iid', /^distributed\/(fedavg-fixed-point|local-gd-heterogeneous-convex)$/],
+  ['federated averaging non-iid', /^distributed\/(fedavg-fixed-point|local-s?gd-heterogeneous-convex)$/],
   ['lower bound for first-order methods', /^lower-bounds\/smooth-convex$/],
   ['gradient descent convex smooth O(1/k)', /^gd\/convex-last-iterate-exact$/],
   ['L D^2/(2k)', /^gd\/convex-last-iterate-exact$/],
