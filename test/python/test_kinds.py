@@ -65,6 +65,12 @@ def test_gives_the_curve_of_the_built_in_method(method, problem):
     assert last_value(subject, on) == pytest.approx(expected, rel=1e-9)
 
 
+def test_takes_an_optimizer_of_optax_as_the_method_of_a_theorem():
+    smooth = ["convex", "smooth(L)", "minimizer"]
+    mine = bl.theorem(assumes=smooth, method=METHODS["optax"](), claim="gap <= L*D^2/(4*k + 2)")
+    assert mine.check().verdict == "violated"
+
+
 def test_raises_the_exception_of_a_loss_that_a_solver_has_called():
     def loss(x):
         return (x @ x / 4, x / 2) if x[0] != 77 else 1 / 0

@@ -171,14 +171,6 @@ def test_passes_flags_and_tuples_to_the_optimizer():
     assert bl.theorem(assumes=SMOOTH, method=adam, claim=TIGHT).check().verdict == "violated"
 
 
-def test_takes_an_optimizer_of_optax_as_a_method():
-    sgd = pytest.importorskip("optax").sgd(0.1)
-    on = bl.Problem.from_scenario("large/spectral-quadratic", d=10)
-    expected = bl.run(bl.load_method("gradientDescent").at(eta=0.1), on, steps=5).curves[0].last
-    assert bl.run(sgd, on, steps=5).curves[0].last == pytest.approx(expected)
-    assert bl.theorem(assumes=SMOOTH, method=sgd, claim=TIGHT).check().verdict == "violated"
-
-
 @pytest.mark.skipif(not hasattr(torch.optim, "Muon"), reason="this version of PyTorch has no Muon")
 def test_muon_gets_a_matrix():
     muon = partial(bl.torch_optimizer, torch.optim.Muon, lr=0.02, weight_decay=0)
