@@ -21,8 +21,10 @@ function search(limits: readonly string[], letters: string) {
 
 const minimumOver = (letters: string): string => `eta <= min(${[...letters].map((a) => `1/(L*(1 + ${a}))`)})`;
 
+const DISTRIBUTED = '1/(2*L), 1/(4*L*tau), 1/(8*L*(1 + w)), p/(6*L), 1/(3*L*(1 + B^2)), 1/(L*(2 + M))';
+
 it.each([
-  ['the terms of a minimum', [minimumOver('abcpqr')], 'abcpqr'],
+  ['the terms of a minimum', [`eta <= min(${DISTRIBUTED})`, 'tau >= 1', 'p <= 1'], 'wpBM'],
   ['a minimum whose last term is the one that matters', ['eta <= min(a, b, c, 1/L)'], 'abc'],
   ['separate hypotheses', ['eta <= a', 'eta <= b/L', 'eta <= 1/(2*L)'], 'ab'],
 ])('needs no more programs than for one limit if the others are %s', (_, limits, letters) => {
