@@ -52,7 +52,7 @@ itInSuite.each([
   'schedules',
   'early-stopping',
 ])('draws a curve that comes within a factor of 2 of its bound for %s', (row) => {
-  const { points } = storedResults.experiments[row][0];
+  const { points } = storedResults.experiments[row].find(({ ablation }) => ablation === undefined)!;
   expect(points.map(({ bound }) => bound)).not.toContain(null);
   expect(points.some(({ measured, bound }) => 2 * measured! > bound!)).toBe(true);
 });

@@ -37,6 +37,12 @@ it('counts a gain only if it is proved', () => {
   expect([names(provedGains), names(failing)]).toEqual([['proved'], ['cycles']]);
 });
 
+it('does not take a counterexample on generalization for one on convergence', () => {
+  const unstable = row('unstable', { boundLabel: 'lower bound' });
+  const { failing } = conclusionsOf([{ ...unstable, cells: [[], [], [], [], unstable.cells[0]] }]);
+  expect(failing).toEqual([]);
+});
+
 it('says what is guaranteed for a method and how close its runs come, class by class', () => {
   const cell = (order: string, rate: Rate, changes: Partial<GridTheorem> = {}) =>
     row('', rate, { order, ...changes }).cells[0];

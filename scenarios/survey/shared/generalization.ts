@@ -21,7 +21,7 @@ export const overfitting: SurveyCell = {
   claim: 'adaptive',
   order: 'can fail',
   variant: 'least squares',
-  withoutCurve: 'the same at every step',
+  withoutCurve: 'overfits at every step',
   note: 'on one problem, every new negative example is misclassified, while the limit of gradient descent makes no error',
 };
 

@@ -27,6 +27,9 @@ const hasPassed = ({ evidence }: GridTheorem): boolean => evidence !== 'failed' 
 const firstOfEachMethod = (cells: readonly PlacedTheorem[]): PlacedTheorem[] =>
   cells.filter((cell) => cell === cells.find(({ method }) => method === cell.method));
 
+/** Tests whether a cell is about convergence on a class of losses, and not about generalization or scaling. */
+const isOnClass = ({ setting }: PlacedTheorem): boolean => SETTINGS.indexOf(setting) < CLASS_COLUMNS.length;
+
 const placeTheorems = (row: GridRow): PlacedTheorem[] =>
   shownTheorems(row).flatMap((theorem, i) => (theorem ? { method: row.name, setting: SETTINGS[i], theorem } : []));
 
@@ -42,7 +45,9 @@ export function conclusionsOf(rows: readonly GridRow[]) {
     /** The farthest comes first. */
     loose: bounds.filter(isLoose).reverse(),
     provedGains: firstOfEachMethod(gains),
-    failing: firstOfEachMethod(cells.filter(({ theorem }) => theorem.rate!.boundLabel === 'lower bound')),
+    failing: firstOfEachMethod(
+      cells.filter(isOnClass).filter(({ theorem }) => theorem.rate!.boundLabel === 'lower bound'),
+    ),
   };
 }
 
@@ -76,7 +81,7 @@ function describeDistance(cell: PlacedTheorem): string {
  * Says in two sentences of HTML what is guaranteed for a method on the classes of losses, and how close its runs come.
  */
 export function summarizeRow(row: GridRow): string[] {
-  const placed = placeTheorems(row).filter(({ setting }) => SETTINGS.indexOf(setting) < CLASS_COLUMNS.length);
+  const placed = placeTheorems(row).filter(isOnClass);
   const measured = placed.filter(({ theorem }) => theorem.rate && !theorem.rate.boundLabel && hasPassed(theorem));
   const guarantees = byClass(placed, describeGuarantee).map(({ losses, text }) => `for ${losses}, ${text}`);
   const distances = byClass(measured, describeDistance).map(
