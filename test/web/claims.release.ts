@@ -119,9 +119,9 @@ describe.skipIf(!browser)('the labels of the survey’s page', () => {
       expect.soft(/(vacuous|loose) in the measured run/.exec(tightness)?.[1], link).toBe(looseness);
       // The tooltip has the words of the row's list.
       expect.soft(/\(ours\b/.test(title.split('\n')[0]), link).toBe(author.startsWith('ours'));
-      const hasDottedLine = title.includes('the dotted line in the cell is our bound');
+      const hasDottedLine = title.includes('the dotted line is a second bound');
       if (hasDottedLine)
-        await page.locator('.rates .curves').getByText('our bound').first().waitFor({ state: 'attached' });
+        await page.locator('.rates .curves').getByText('bound (').first().waitFor({ state: 'attached' });
     }
   });
 });

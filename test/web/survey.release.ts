@@ -169,12 +169,12 @@ describe.skipIf(!browser)('the states of a cell', () => {
     ['al-dsgd', 4, /^no bound known to us$/],
     ['newton', 4, /^as for any minimizer; see /],
     ['adagrad', 2, /single run.*ours, after Xie et al\. 2020 tested, no machine proof loose bound$/],
-    ['adagrad', 3, /Défossez et al\. 2022 tested, no machine proof vacuous in this run; dotted: ours$/],
+    ['adagrad', 3, /ours, after Défossez et al\. 2022 tested, no machine proof dotted: published, vacuous$/],
     ['newton', 0, /inconclusive/],
     ['cubic-newton', 1, /Lipschitz Hessian.*Nesterov 2018 tested/],
     ['cubic-newton', 2, /Δ0\.25/],
     ['cubic-newton', 3, /no rate measured.*vacuous in the tested range$/],
-    ['al-dsgd', 0, /measured.*ours proved by machine same theorem as for PL$/],
+    ['al-dsgd', 0, /^see PL$/],
     ['al-dsgd', 1, /variant: fixed graph.*as for D-PSGD/],
   ])('says in words: %s, column %i, %s', async (row, column, expected) => {
     expect(await cell(row, column).textContent()).toMatch(expected);
