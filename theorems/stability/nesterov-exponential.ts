@@ -6,10 +6,10 @@ const FIRST_RAMP = 10;
 const PERIOD = 5;
 
 export const twoRuns = computation({
-  instance: { r: '1..8' },
+  instance: { r: '1..8', c: '1000..4000' },
   variant: { hasMomentum: true },
-  run({ r }, { variant }) {
-    const n = 1000 * pow(4, r);
+  run({ r, c }, { variant }) {
+    const n = c * pow(4, r);
     const method = nesterovWithMomentum({ eta: 1, beta: variant.hasMomentum ? '(k + 1)/(k + 4)' : 0 });
     const ramps: { from: number; width: number }[] = [];
     const slope = (x: number): number =>
@@ -40,13 +40,14 @@ export default theorem({
     'There are smooth convex Lipschitz losses on which replacing one of $n$ examples changes a loss by at least $20 \\cdot 2.3^r/n$ after $10 + 5r$ iterations',
 
   setting:
-    'Run Nesterov’s method from 0 with the step size 1 and the momentum $k/(k + 3)$, on $n = 1000 \\cdot 4^r$ copies ' +
+    'Run Nesterov’s method from 0 with the step size 1 and the momentum $k/(k + 3)$, on $n = c \\cdot 4^r$ copies ' +
     'of a loss $h$, and again with one copy replaced by the loss $x$. The slope of $h$ starts at $-1$. Its curvature ' +
     'is 1 between the points at which the two runs take their gradients in the iterations $10, 15, \\ldots, 5 + 5r$, ' +
     'and 0 elsewhere.',
   computation: twoRuns,
   symbols: {
     r: 'number of intervals with curvature',
+    c: 'number of examples, divided by 4^r',
     growth: '$n|x_k - x_k^\\prime|$ n times the change of the loss x after 10 + 5 r iterations',
     rise: '$s$ total rise of the slope of h',
   },
@@ -59,14 +60,14 @@ export default theorem({
       },
       mutants: {
         'growth <= 4*(10 + 5*r)^2': {
-          counterexample: on(twoRuns({ r: 8 })),
+          counterexample: on(twoRuns({ r: 8, c: 1000 })),
           reason: 'claims the order k^2/n of quadratic losses',
         },
       },
       without: {
         momentum: {
           variant: { hasMomentum: false },
-          counterexample: on(twoRuns({ r: 2 })),
+          counterexample: on(twoRuns({ r: 2, c: 1000 })),
           reason: 'for gradient descent, curvature only brings the runs together',
         },
       },
@@ -89,7 +90,7 @@ export default theorem({
     'differ by their former distance, so they pass each other, and five iterations later they are more than twice ' +
     'as far apart. Both runs move to the right, so each interval of curvature can be placed when it is reached.',
 
-  examples: on(twoRuns({ r: 5 })),
+  examples: on(twoRuns({ r: 5, c: 1000 })),
 
   notes:
     'The example and its constants are ours, and we have read only the abstract of the source. Gradient descent has ' +
