@@ -103,5 +103,6 @@ export function withLocation(error: unknown, path: string | undefined, id?: stri
   const isAboutArguments = [UsageError, FileError, InstanceError].some((kind) => error instanceof kind);
   if (isAboutArguments && !error.where.startsWith('theorem ')) return error;
   const location = locate(error, path, id);
-  return location ? new DefinitionError({ ...error, location }) : error;
+  const otherErrors = error.otherErrors.map((other) => withLocation(other, path, id) as BoundlabError);
+  return location ? new DefinitionError({ ...error, location, otherErrors }) : error;
 }

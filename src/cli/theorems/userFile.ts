@@ -52,7 +52,13 @@ export async function exportsOf({ path, module, error }: UserFile): Promise<Reco
   } catch (error) {
     const { name, message, stack } = error instanceof Error ? error : new Error(String(error));
     const where = userCodeLocation(stack) ?? path;
-    if (error instanceof BoundlabError) throw new FileError({ ...error, location: locate(error, where) ?? where });
+    const located = (refusal: BoundlabError): FileError =>
+      new FileError({
+        ...refusal,
+        location: locate(refusal, where) ?? where,
+        otherErrors: refusal.otherErrors.map(located),
+      });
+    if (error instanceof BoundlabError) throw located(error);
     const [, missing] = /does not provide an export named '(\w+)'/.exec(message) ?? [];
     throw new FileError({
       where,

@@ -19,7 +19,7 @@ import { checkDistribution } from './distributions.ts';
 import { abandon, TypeInference } from './inference.ts';
 import { commonType, widen } from './operators.ts';
 import { dependsOnIteration, isSize, spellings } from './references.ts';
-import type { FunctionTemplate, Scope } from './scope.ts';
+import type { Context, FunctionTemplate, Scope } from './scope.ts';
 import { offsetOf } from './targets.ts';
 
 /** One entry of `where`. */
@@ -83,7 +83,7 @@ export class Definitions {
       if (entries.length === 0) continue;
       if (parameterNames.has(name))
         fail(entries[0].span, `${name} is both a parameter and a definition`, 'Remove or rename one of them.');
-      const defined = variable(name, 'definition', { axes: axesOf(entries) });
+      const defined = variable(name, 'definition', { axes: axesOf(entries, scope.context) });
       this.variables.push(defined);
       this.entries.set(defined, [...entries.filter((entry) => !isRule(entry)), ...entries.filter(isRule)]);
       scope.declare(name, { variables: [defined], prepare: this.prepare, isSequence: true });
@@ -130,7 +130,7 @@ export class Definitions {
     const entries = this.entries.get(defined)!;
     const equations: Equation[] = [];
     // An equation may use the whole family, as the x_k of `x_{k+1, i<=d} = ...`.
-    if (this.scope.context.isIndexed) this.inference.attempt(() => this.declareSizes(defined, entries.at(-1)!));
+    if (this.scope.context.system) this.inference.attempt(() => this.declareSizes(defined, entries.at(-1)!));
     for (const entry of entries) {
       const equation = this.inference.attempt(() => this.checkEquation(entry));
       if (equation) equations.push(equation);
@@ -177,7 +177,7 @@ export class Definitions {
       equations.map(({ value }) => value),
       rule.span,
     );
-    const axes = axesOf(this.entries.get(defined)!).map((axis, i): Axis => {
+    const axes = axesOf(this.entries.get(defined)!, this.scope.context).map((axis, i): Axis => {
       const size = this.sizeOf(rule.patterns[i], equations, i);
       const { size: explicit } = rule.patterns[i] as Exclude<Pattern, number>;
       return size ? { first: Math.min(axis.first ?? 1, 1), size, isDeclared: explicit !== undefined } : axis;
@@ -208,7 +208,7 @@ export class Definitions {
 
   /** In `V(x) = |x - x_1|`, x_1 may be an iterate of the method or a coordinate of the argument. */
   private expectDistinctArguments({ parameters = [], value }: Entry): void {
-    const { time, numbersCoordinates, isIndexed } = this.scope.context;
+    const { time, numbersCoordinates, system } = this.scope.context;
     const isIteration = (index: Node): boolean => {
       const { symbol, offset } = offsetOf(index) ?? {};
       return symbol
@@ -218,7 +218,7 @@ export class Definitions {
     const isState = (name: string): boolean => {
       const binding = this.scope.value(name);
       const role = binding && 'variables' in binding && binding.variables[0].role;
-      return role === (isIndexed ? 'definition' : 'state');
+      return role === (system ? 'definition' : 'state');
     };
     for (const node of allNodes(value as Node))
       if (
@@ -341,7 +341,7 @@ function patternOf(node: Node): Pattern {
 }
 
 /** Returns the axes as far as the left sides tell, and checks that the entries define each index once. */
-function axesOf(entries: readonly Entry[]): Axis[] {
+function axesOf(entries: readonly Entry[], { system }: Context): Axis[] {
   const [rule, second] = entries.filter(isRule);
   const { name } = entries[0];
   if (second)
@@ -360,8 +360,8 @@ function axesOf(entries: readonly Entry[]): Axis[] {
   }
   return rule.patterns.map((pattern, axis) => {
     const starts = entries.flatMap(({ patterns: { [axis]: own } }) => (typeof own === 'number' ? own : []));
-    const { offset, size } = pattern as Exclude<Pattern, number>;
-    if (starts.length > 0) return { first: minOf(starts) };
+    const { name: index, offset, size } = pattern as Exclude<Pattern, number>;
+    if (starts.length > 0) return { first: minOf(starts), ...(index === system?.counter && { start: system.start }) };
     return offset > 0 || size ? { first: Math.max(offset, 1) } : {};
   });
 }

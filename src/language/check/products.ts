@@ -146,7 +146,7 @@ function combine(left: Expr, { operator, value }: Operand, scope: Scope): Expr {
   switch (operator) {
     case '/':
       return divide(
-        scope.context.isZeroSafe && dependsOnRun(value, scope.context.isIndexed) ? 'divideOrZero' : 'divide',
+        scope.context.isZeroSafe && dependsOnRun(value, Boolean(scope.context.system)) ? 'divideOrZero' : 'divide',
         left,
         value,
       );
@@ -173,7 +173,7 @@ function combine(left: Expr, { operator, value }: Operand, scope: Scope): Expr {
   }
 }
 
-const dependsOnRun = (expr: Expr, isIndexed = false): boolean =>
+const dependsOnRun = (expr: Expr, isIndexed: boolean): boolean =>
   contains(
     expr,
     (part) =>
@@ -406,9 +406,8 @@ function checkBracket(node: NodeOf<'bracket'>, scope: Scope): Expr[] {
  * Checks the weight `W_ij` with which node i averages the vector of node j, and the random `W_{i,j,k}` of iteration k.
  */
 export function mixingWeight(node: NodeOf<'name'>, scope: Scope): Expr | undefined {
-  const { point, isIndexed } = scope.context;
-  if (node.name !== 'W' || ![2, 3].includes(node.subscripts.length) || node.mark || !point || isIndexed)
-    return undefined;
+  const { point, system } = scope.context;
+  if (node.name !== 'W' || ![2, 3].includes(node.subscripts.length) || node.mark || !point || system) return undefined;
   const indices = node.subscripts.map((subscript) => expectScalar(scope.check(subscript)));
   const query = indices.length === 2 ? 'mixingWeight' : 'randomMixingWeight';
   return oracle(query, [], { indices, type: SCALAR, span: node.span });

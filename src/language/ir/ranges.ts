@@ -103,8 +103,8 @@ export function impliedSizes(uses: readonly Use[]): Expr[] {
  * A use with a positive offset, such as x_{j+1}, is ignored. Returns undefined if the uses do not tell.
  */
 export function impliedFirst(uses: readonly Use[]): number | undefined {
-  const firsts = uses.flatMap(({ first, offset }) =>
-    offset > 0 ? [] : (first ?? (offset < 0 ? 0 : Number.NaN)) - offset,
+  const firsts = uses.flatMap(({ first, start = -Infinity, offset }) =>
+    offset > 0 ? [] : Math.max(start, first ?? (offset < 0 ? 0 : Number.NaN)) - offset,
   );
   const defined = firsts.filter((first) => !Number.isNaN(first));
   return defined.length > 0 ? maxOf(defined) : undefined;

@@ -19,8 +19,14 @@ export type NameNode = NodeOf<'name'>;
 export type Syntax =
   /** A numeral. The subscripts of `0_d` and `1_{n,d}` are sizes. A bold one is a vector. */
   | { readonly kind: 'number'; readonly digits: string; readonly subscripts: readonly Node[]; readonly isBold?: true }
-  /** A name, with the mark of `x+`, `x-` or `x*`. */
-  | { readonly kind: 'name'; readonly name: string; readonly subscripts: readonly Node[]; readonly mark?: Mark }
+  /** A name, with the mark of `x+`, `x-` or `x*`. Its font matters only if the same letter also has another. */
+  | {
+      readonly kind: 'name';
+      readonly name: string;
+      readonly subscripts: readonly Node[];
+      readonly mark?: Mark;
+      readonly font?: 'bold';
+    }
   /** `a(b)`, which is a product if `a` is not a function. It is tight if it is spelled like a call. */
   | { readonly kind: 'call'; readonly callee: NameNode; readonly args: readonly Node[]; readonly isTight: boolean }
   /** `E[z]`, `P[z > 0]`, `Var[x]` or `x[1]`. */
@@ -246,14 +252,22 @@ function setNodes(set: SetNode): readonly Node[] {
   return set.last ? [set.first, set.last] : [set.first];
 }
 
-/** Replaces parts of a syntax tree or a statement, the outermost first. Where `rule` returns undefined, it descends. */
+/**
+ * Replaces parts of a syntax tree or a statement, the outermost first. Where `rule` returns undefined, it descends. A
+ * part in which nothing changes is not copied.
+ */
 export function replaceNodes<T>(tree: T, rule: (node: Node) => Node | undefined): T {
-  if (Array.isArray(tree)) return tree.map((item) => replaceNodes(item, rule)) as T;
   if (typeof tree !== 'object' || tree === null) return tree;
   const replaced = 'kind' in tree && 'span' in tree ? rule(tree as unknown as Node) : undefined;
-  const fields = () =>
-    Object.entries(tree).map(([field, value]) => [field, field === 'span' ? value : replaceNodes(value, rule)]);
-  return (replaced ?? Object.fromEntries(fields())) as T;
+  if (replaced) return replaced as T;
+  let copy: T | undefined;
+  for (const field in tree) {
+    const value = field === 'span' ? tree[field] : replaceNodes(tree[field], rule);
+    if (value === tree[field]) continue;
+    copy ??= (Array.isArray(tree) ? [...tree] : { ...tree }) as T;
+    copy[field] = value;
+  }
+  return copy ?? tree;
 }
 
 /** Returns a name without subscripts, for a node that was not written. */
@@ -282,9 +296,11 @@ export function soleArgument({ callee: { name, subscripts, span }, args }: NodeO
   return args[0];
 }
 
-/** Returns a text that two nodes share if they differ only in their positions and their spacing. */
+/** Returns a text that two nodes share if they differ only in their positions, spacing and fonts. */
 export const structureOf = (node: Node | StatementNode): string =>
-  JSON.stringify(node, (field, value) => (field === 'span' || field === 'isTight' ? undefined : value));
+  JSON.stringify(node, (field, value) =>
+    field === 'span' || field === 'isTight' || field === 'font' ? undefined : value,
+  );
 
 /** @throws {@link FormulaError} if the definition is a random draw or a recurrence. */
 export function formulaOfDefinition(definition: DefinitionNode): Node {
@@ -302,6 +318,9 @@ export function isCondition(original: Node): boolean {
   if (node.kind === 'binary') return node.operator !== '+' && node.operator !== '-';
   return node.kind === 'not' || node.kind === 'member' || (node.kind === 'reduce' && node.operator === 'all');
 }
+
+/** The end of a symbol's name that stands for its prime. */
+export const PRIMED = 'prime';
 
 /** The second argument that the parser gives to `\tilde∇ f(x)`. No formula can contain this name. */
 export const UNNAMED_SAMPLE = "xi'";

@@ -279,7 +279,7 @@ export const distinctRequirements = (requirements: readonly Requirement[]): Requ
 ];
 
 /** Tests whether an assumption is written as a formula, such as '|∇f(x)| <= G', and not by name. */
-export const isCondition = (text: string): boolean => /[<>=≤≥]|\\[lg]eq?\b/.test(text);
+export const isCondition = (text: string): boolean => /[<>=≤≥⩽⩾≦≧＜＞＝]|\\[lg]eq?\b/.test(text);
 
 const conditions = new Map<string, Assumption>();
 

@@ -47,6 +47,7 @@ export interface FormError extends Pick<ErrorFacts, 'source' | 'span' | 'advice'
   /** It is missing if the error is about the whole theorem. */
   readonly field?: Field;
   readonly problem: string;
+  readonly otherErrors?: readonly FormError[];
 }
 
 /** The result of `check`. */

@@ -3,12 +3,11 @@
 import { builtinRegistry } from '../../api/builtinRegistry.ts';
 import { formatTheoremFile, theoremFromJson, UNTITLED_ID } from '../../api/theoremJson.ts';
 import { BoundlabError, type UnsupportedError } from '../../common/errors.ts';
+import { splitFormulas } from '../../language/syntax/pasted.ts';
 import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
 import { requirementsOf } from '../../model/simulation/setup/registry.ts';
 import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 import { FIELDS, type FormError, type TheoremForm } from './askProtocol.ts';
-
-const linesOf = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || []);
 
 /**
  * Returns the theorem of a form, and the same as the source code of a file.
@@ -17,9 +16,9 @@ const linesOf = (text: string): string[] => text.split('\n').flatMap((line) => l
  */
 export function readForm(form: TheoremForm): { loaded: LoadedTheorem; file: string } {
   const json = {
-    assumes: linesOf(form.assumes),
+    assumes: splitFormulas(form.assumes),
     method: form.method,
-    where: linesOf(form.where),
+    where: splitFormulas(form.where),
     claim: form.claim.trim(),
   };
   const theorem = theoremFromJson(json);
@@ -40,5 +39,6 @@ export function formError(error: BoundlabError | UnsupportedError, form: Theorem
   const named = FIELDS.find((field) => path.startsWith(field));
   const containing = source ? FIELDS.filter((field) => form[field].includes(source)) : [];
   const field = containing.length === 1 ? containing[0] : named;
-  return { field, problem, advice, suggestions, source, span, reference };
+  const otherErrors = error.otherErrors.map((other) => formError(other, form));
+  return { field, problem, advice, suggestions, source, span, reference, otherErrors };
 }

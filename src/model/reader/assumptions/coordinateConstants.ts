@@ -29,7 +29,7 @@ import type { Property } from './assumptions.ts';
 export const LABEL = 'total';
 
 /** Returns the symbol for the sum of the constants L_i. */
-const totalOf = ({ name, span }: NameNode): NameNode => nameNode(name, span, [nameNode(LABEL, span)]);
+export const totalOf = ({ name, span }: NameNode): NameNode => nameNode(name, span, [nameNode(LABEL, span)]);
 
 /** Tests for `L_i`. */
 export const isMember = (node: Node, index: string): node is NameNode =>

@@ -4,6 +4,7 @@ import type { Suggestion } from '../../../common/edits.ts';
 import { ownValue } from '../../../common/records.ts';
 import { bareName, type NameNode, type Node } from '../../../language/syntax/ast.ts';
 import { parseExpression } from '../../../language/syntax/parser.ts';
+import { plainWords } from '../../../language/syntax/pasted.ts';
 import { fail, replacing, type Source, type Span, spanText, wholeSpan } from '../../../language/syntax/source.ts';
 import { splitList } from '../../definitions/parameterRules.ts';
 import { assumptions as library } from '../../library/assumptions.ts';
@@ -77,7 +78,8 @@ function splitAtAnd(phrase: readonly string[]): (readonly string[])[] {
  * @throws {@link FormulaError} for an item that is no property, or if it is not clear to which items a restriction
  *   applies.
  */
-export function parsePropertyList(list: Source, parse = parseExpression, counter?: string): NamedAssumption[] {
+export function parsePropertyList(written: Source, parse = parseExpression, counter?: string): NamedAssumption[] {
+  const list = { ...written, text: plainWords(written.text) };
   const sourceOf = (phrase: readonly string[]): Source => ({ text: phrase.join(' '), where: list.where });
   const groups = splitList(list.text)
     .flatMap((item) => splitAtSpaces(item.trim().split(/\s+/)))

@@ -10,10 +10,10 @@ import {
   childNodes,
   type Node,
   type NodeOf,
+  PRIMED,
   type StatementNode,
   ungrouped,
 } from '../../../language/syntax/ast.ts';
-import { PRIMED } from '../../../language/syntax/tokenStream.ts';
 import { headOf, isPointMembership, type Relation } from '../formulas/relations.ts';
 import type { ParsedTheorem } from '../sorting/parse.ts';
 import { isSameNode, type OracleCall, type Vocabulary } from './closedFormula.ts';

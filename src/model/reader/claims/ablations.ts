@@ -20,7 +20,7 @@ import { parseDefinitions } from '../methodLines/trees.ts';
 import { otherMethod } from '../runs/method.ts';
 import { longRunComputation } from '../subjects/asymptotics.ts';
 import { complete } from '../symbols/completeTheorem.ts';
-import { namedSystemOf } from '../system/namedSystem.ts';
+import { namedSystemOf, readStatement } from '../system/namedSystem.ts';
 import {
   type CheckedTheorem,
   checkClaims,
@@ -146,9 +146,10 @@ function withEquations(
       problem: 'only other equations can replace indexed equations',
       advice: 'Write the changed method as text.',
     });
-  const { written, feature } = context.definition.system!;
+  const { statement, system } = context.definition;
+  const written = statement.input;
   const changed = { ...written, method, ...(parameters && { parameters: { ...written.parameters, ...parameters } }) };
-  const definition = normalizedNames(complete(changed, at, false, feature), at);
+  const definition = normalizedNames(complete(readStatement(changed, at), { systemFeature: system!.feature }), at);
   const ablated = checkClaims(checkHypotheses(declareNames(definition, at)));
   // Reading the claims tells the system which quantities to compute.
   for (const ablatedClaim of ablated.claims) {

@@ -30,6 +30,7 @@ import type { Provenance } from '../../definitions/standing.ts';
 import type { Computation } from '../../library/computations/computation.ts';
 import type { Shape } from '../../problems/oracles/matrixShapes.ts';
 import type { StatedAssumption } from '../hypotheses/constantRanges.ts';
+import type { Statement } from '../statement/statement.ts';
 import type { SystemSpec } from '../system/check.ts';
 import type { OwnAssumption } from './customAssumption.ts';
 import type { Default } from './defaults.ts';
@@ -431,11 +432,12 @@ export interface ParsedClaim {
 /** A parsed theorem in which everything that the author left implicit has been filled in. */
 export interface CompleteSpec extends Omit<HandbookSpec<Rules>, 'where' | 'method'> {
   readonly method?: Method | ConfiguredMethod | RuleNode;
-  /**
-   * It is set in place of `method` if that is a system of indexed equations. It also has the theorem as it was written,
-   * in which an ablation replaces the method.
-   */
-  readonly system?: SystemSpec & { readonly written: TheoremSpec<Rules> };
+  /** It is set in place of `method` if that is a system of indexed equations. */
+  readonly system?: SystemSpec;
+  /** The theorem as it was written, with its standard symbols declared. */
+  readonly statement: Statement;
+  /** The assumptions whose constants were read as the author's own symbols, but may be meant as usual. */
+  readonly alternatives?: readonly AssumptionText[];
   /** Set if the points are matrices. */
   readonly shape?: Shape;
   readonly where?: DefinitionNodes;

@@ -123,3 +123,7 @@ export const pointsOfOracles = (nodes: readonly Node[]): Node[] =>
     if (node.kind === 'derivative' || (node.kind === 'call' && node.callee.name === SAMPLE_ORACLE)) return node.args[0];
     return node.kind === 'call' && isStepToPoint(node) ? node : [];
   });
+
+/** Returns the value of a numeral, which may be negative. */
+export const fixedIndex = (script: Node | undefined): number | undefined =>
+  script && !offsetOf(script)?.symbol ? offsetOf(script)?.offset : undefined;

@@ -11,7 +11,7 @@
 
 import { offsetOf } from '../../../language/check/targets.ts';
 import { bareName, type Node, nameNode, structureOf } from '../../../language/syntax/ast.ts';
-import { fail, type Source } from '../../../language/syntax/source.ts';
+import { fail } from '../../../language/syntax/source.ts';
 import type { Shape } from '../../problems/oracles/matrixShapes.ts';
 import type { Relation } from '../formulas/relations.ts';
 
@@ -25,9 +25,6 @@ export const matrixSizes = (relation: Relation): readonly Node[] =>
     : [];
 
 export const isMatrixDeclaration = (relation: Relation): boolean => matrixSizes(relation).length > 0;
-
-/** Saves parsing the assumptions that have no space of numbers. */
-export const mayDeclareMatrix = ({ text }: Source): boolean => /(ℝ|R\}?|Reals)\s*\^/.test(text);
 
 /**
  * Returns the shape that some declarations of points have in common.
@@ -57,13 +54,3 @@ export const asStoredVector = (relation: Relation): Relation =>
   relation.kind === 'member' && relation.set.kind === 'named' && isMatrixDeclaration(relation)
     ? { ...relation, set: { ...relation.set, sizes: [nameNode('d', relation.span)] } }
     : relation;
-
-/** @throws {@link FormulaError} if a method takes the factors of a singular value decomposition. */
-export function expectNoDecomposition(method: readonly Source[]): void {
-  for (const source of method) {
-    const { index: from, 0: name } = /\bsvd(?=\}?\s*(\\left)?\()/i.exec(source.text) ?? {};
-    if (from === undefined) continue;
-    const span = { source, from, to: from + name!.length };
-    fail(span, 'the factors of an SVD are not unique, so they cannot be variables', 'Write polar(M) for U V^⊤.');
-  }
-}

@@ -22,6 +22,7 @@ import { headOf, isRandomQuantity } from '../formulas/relations.ts';
 import { symbolsIn } from '../formulas/scalars.ts';
 import { impliedSum, inferCount, limitsOfSums } from '../methodLines/componentCount.ts';
 import { type Lines, withLines } from '../methodLines/trees.ts';
+import type { Statement } from '../statement/statement.ts';
 import { type FieldName, familyNames, parsedDefinitions } from '../subjects/subject.ts';
 import type { SystemSpec } from '../system/check.ts';
 import { Conditions } from './conditions.ts';
@@ -29,6 +30,7 @@ import { Equations, type RelationSetting } from './equations.ts';
 import { constantsOf, type ParsedTheorem, parseTheorem, signedConstantsOf } from './parse.ts';
 
 export interface SortedTheorem {
+  readonly statement: Statement;
   readonly spec: TheoremSpec<Rules>;
   readonly at: FieldName;
   readonly parsed: ParsedTheorem;
@@ -56,13 +58,13 @@ export interface SortedTheorem {
  * @throws {@link FormulaError} if a formula cannot be parsed, or a hypothesis has no meaning.
  */
 export function sortHypotheses(
-  spec: TheoremSpec<Rules>,
-  at: FieldName,
+  statement: Statement,
   isVarying = false,
   supplied: readonly string[] = [],
 ): SortedTheorem {
+  const { spec, at } = statement;
   const ofClaims = Object.values(spec.claims ?? {}).flatMap(({ assumes = [] }) => assumes);
-  const parsed = withOracleRoles(parseTheorem(spec, at), ofClaims);
+  const parsed = withOracleRoles(parseTheorem(statement), ofClaims);
   const { roles, variables, subject } = parsed;
   const isFunction = (name: string): boolean =>
     ['f', 'l', roles.objective, roles.regularizer, ...parsed.functions].includes(name) ||
@@ -116,6 +118,7 @@ export function sortHypotheses(
   const isInexact = hasNoise || qualified.some(mentionsSample);
   const problem = problemOf(given, { ...parsed, lines }, isInexact);
   const sorted = {
+    statement,
     spec,
     at,
     parsed,

@@ -77,8 +77,11 @@ export function definitionFinder(
 }
 
 /** Checks a scalar formula. */
-export const checkScalar = (subject: Pick<TheoremSubject, 'scope' | 'prepare'>, source: Source): Expr =>
-  expectScalar(subject.prepare(subject.scope.check(parseExpression(source))));
+export const checkScalar = (
+  subject: Pick<TheoremSubject, 'scope' | 'prepare'>,
+  source: Source,
+  parse = parseExpression,
+): Expr => expectScalar(subject.prepare(subject.scope.check(parse(source))));
 
 /** Parses the left side of each definition in a theorem's `where`. */
 export const parsedDefinitions = (where: DefinitionNodes, at: FieldName): ParsedDefinition[] =>

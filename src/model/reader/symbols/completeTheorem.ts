@@ -42,30 +42,22 @@ import { isEquivalentOnOpenSets, namedAssumption } from '../assumptions/namedAss
 import { withEngineTarget } from '../assumptions/oracleRoles.ts';
 import { expectComponents } from '../assumptions/propertyLists.ts';
 import type { Default } from '../fields/defaults.ts';
-import type {
-  AssumptionText,
-  CompleteSpec,
-  FreeSymbol,
-  ParsedClaim,
-  Rules,
-  TheoremSpec,
-} from '../fields/theoremSpec.ts';
-import { baseOf } from '../formulas/distinctSymbols.ts';
+import type { AssumptionText, CompleteSpec, FreeSymbol, ParsedClaim } from '../fields/theoremSpec.ts';
+import { baseOf } from '../formulas/generatedNames.ts';
 import { headOf, linksOf, sidesOf } from '../formulas/relations.ts';
 import { excerpt, printed, symbolsIn } from '../formulas/scalars.ts';
 import type { StatedAssumption } from '../hypotheses/constantRanges.ts';
 import { expectInitialNumbers } from '../methodLines/initialParameters.ts';
 import { stepSizesOf } from '../methodLines/stepSizes.ts';
-import { parseDefinitions, parseTrees } from '../methodLines/trees.ts';
+import { parseDefinitions, treesOf } from '../methodLines/trees.ts';
 import { methodWith, type SortedTheorem, sortHypotheses } from '../sorting/sort.ts';
-import type { FieldName } from '../subjects/subject.ts';
-import { namedSystemOf, withSystemLines } from '../system/namedSystem.ts';
+import type { Statement } from '../statement/statement.ts';
 import { sortSystem } from '../system/sort.ts';
-import { systemFeatureOf } from '../system/text.ts';
 import { expectNoAmbiguity } from './ambiguities.ts';
 import { expectNormsOfShape } from './matrixNorms.ts';
 import { hasMeaning, isDefined, openParameters } from './openSymbols.ts';
-import { relationsOf, sortWithSuppliedSymbols } from './suppliedSymbols.ts';
+import { withStandardSymbols } from './standardSymbols.ts';
+import { relationsOf, withSuppliedSymbols } from './suppliedSymbols.ts';
 import { expectOneMeaning, unusedSymbols } from './uniqueMeaning.ts';
 
 /** `ask` fits its formulas for step sizes up to 1/L. */
@@ -79,29 +71,30 @@ const ANY_LOSSES: StatedAssumption = {
   isClassTooSmall: true,
 };
 
-/**
- * @param isVarying - Whether to read `η = 1/√t` as the sequence η_t.
- * @param systemFeature - If given, the method is read as a system even if an update rule could express it.
- * @throws {@link FormulaError} if a formula cannot be parsed, or a hypothesis has no meaning.
- */
-export function complete(
-  input: TheoremSpec<Rules>,
-  at: FieldName,
-  isVarying = false,
-  systemFeature?: string,
-): CompleteSpec {
-  const spec = withSystemLines(input, at);
+/** How to read a text that could be read in several ways. */
+export interface ReadingOptions {
+  /** Whether to read `η = 1/√t` as the sequence η_t. */
+  readonly isVarying?: boolean;
+  /** If it is given, the method is read as a system, and this is the reason. */
+  readonly systemFeature?: string;
+}
 
+/** @throws {@link FormulaError} if a hypothesis has no meaning. */
+export function complete(
+  statement: Statement,
+  { isVarying = false, systemFeature }: ReadingOptions = {},
+): CompleteSpec {
   // A computation in code has nothing to sort, unless its `where` is a list.
-  if (spec.computation && !Array.isArray(spec.where)) {
-    const { definitions, claims, parseClaim } = parseTrees(spec, [], at);
+  if (statement.spec.computation && !Array.isArray(statement.spec.where)) {
+    const { definitions, claims, parseClaim } = treesOf(statement);
     return {
-      ...spec,
+      ...statement.spec,
+      statement,
       method: undefined,
       where: definitions,
       parsedClaims: claims,
       parseClaim,
-      stated: spec.assumes,
+      stated: statement.spec.assumes,
       formulas: [],
       defaults: [],
       unusedSymbols: [],
@@ -109,10 +102,11 @@ export function complete(
   }
 
   // Sort the hypotheses into assumptions, definitions, lines of the method and conditions.
-  const feature = systemFeature ?? systemFeatureOf(spec, at);
-  const sorted = sortWithSuppliedSymbols(spec, (fields, supplied) =>
-    feature ? sortSystem(fields, at, feature, supplied) : sortHypotheses(fields, at, isVarying, supplied),
-  );
+  const sort = (unsorted: Statement, supplied: readonly string[] = []): SortedTheorem =>
+    systemFeature ? sortSystem(unsorted, systemFeature, supplied) : sortHypotheses(unsorted, isVarying, supplied);
+  const declared = withStandardSymbols(statement, sort);
+  const sorted = withSuppliedSymbols(declared.sorted, sort);
+  const { spec } = declared.sorted;
   const { parsed, constants, equations, conditions, assumptions, rule, problem, system } = sorted;
 
   // Reject unclear symbols, and declare the step sizes and counts that no hypothesis mentions.
@@ -147,10 +141,12 @@ export function complete(
   );
   return {
     ...spec,
+    statement: declared.sorted.statement.with({ standardSymbols: false }),
+    alternatives: declared.alternatives,
     ...hypothesisFields(sorted),
     ...problem,
     method: system ? undefined : lines.statements.length > 0 ? lines : (spec.method as CompleteSpec['method']),
-    system: system && { ...system, written: input, title: namedSystemOf(input.method)?.title },
+    system: system && { ...system, title: statement.named?.title },
     parsedClaims: parsed.parsedClaims.flatMap((claim) => splitChain(claim, sorted)),
     parseClaim: parsed.parseClaim,
     formulas: sorted.stated,
@@ -159,6 +155,7 @@ export function complete(
       ...(assumptions.includes(TESTED_LOSSES) ? [ANY_LOSSES] : []),
     ],
     defaults: [
+      ...(declared.defaults ?? []),
       ...defaults,
       ...(needsInterior(sorted, domains) ? [INTERIOR] : []),
       ...(sorted.defaults ?? []),

@@ -28,14 +28,13 @@ import { fail } from '../../../language/syntax/source.ts';
 import type { ConfiguredMethod } from '../../definitions/method.ts';
 import { consequencesOf } from '../assumptions/assumptions.ts';
 import { partsOf, trainingKindsIn } from '../assumptions/implied.ts';
-import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
 import { headOf, type Relation, sidesOf } from '../formulas/relations.ts';
 import { checkNumbers, printed, symbolOf, symbolsIn } from '../formulas/scalars.ts';
-import { constantsOf, type ParsedTheorem } from '../sorting/parse.ts';
+import { constantsOf } from '../sorting/parse.ts';
 import type { SortedTheorem } from '../sorting/sort.ts';
+import type { Statement } from '../statement/statement.ts';
 import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.ts';
 import { isOfNetwork } from '../system/needsSystem.ts';
-import { whereRelations } from '../system/text.ts';
 import { inexactConstants, isDefined } from './openSymbols.ts';
 import { expectNoOwnParameter } from './ownParameters.ts';
 
@@ -43,11 +42,10 @@ import { expectNoOwnParameter } from './ownParameters.ts';
  * @param sort - Sorts a theorem, given the symbols that its relations must not declare.
  * @throws {@link FormulaError} if a relation on a supplied symbol reads like a declaration.
  */
-export function sortWithSuppliedSymbols(
-  spec: TheoremSpec<Rules>,
-  sort: (spec: TheoremSpec<Rules>, supplied: readonly string[]) => SortedTheorem,
+export function withSuppliedSymbols(
+  first: SortedTheorem,
+  sort: (statement: Statement, supplied: readonly string[]) => SortedTheorem,
 ): SortedTheorem & { readonly hiddenSymbols?: readonly string[] } {
-  const first = sort(spec, []);
   if (first.parsed.subject === 'data') return first;
   expectDimensionKept(first);
   const sizes = trainingSizes(first);
@@ -58,7 +56,7 @@ export function sortWithSuppliedSymbols(
     limitedSymbols(first, also).filter((name) => !sizes.includes(name) && isOfProblem(name)),
   );
   const restricted = limited.filter((name) => !(sizes.includes(name) && first.conditions.symbols.has(name)));
-  const sorted = restricted.length > 0 ? sort(withListedRelations(spec, first.parsed), restricted) : first;
+  const sorted = restricted.length > 0 ? sort(withListedRelations(first), restricted) : first;
   // The tests draw the size of a training set like a parameter.
   for (const name of sizes) sorted.conditions.declare(name, { isInteger: true });
   const isHidden = (name: string): boolean => isSupplied(first, name) && isRedefined(first, name);
@@ -143,8 +141,8 @@ export const abbreviates = (relation: Relation, name: string): boolean =>
   relation.kind === 'equation' && symbolOf(relation.left) === name && symbolsIn(relation.right).length > 0;
 
 /** Returns the relations, including the definitions that the sorting has set apart. */
-export const relationsOf = ({ spec, at, parsed, system }: SortedTheorem): readonly Relation[] =>
-  system || !Array.isArray(spec.where) ? [...parsed.relations, ...whereRelations(spec, at)] : parsed.relations;
+export const relationsOf = ({ statement, spec, parsed, system }: SortedTheorem): readonly Relation[] =>
+  system || !Array.isArray(spec.where) ? [...parsed.relations, ...statement.written.whereRelations] : parsed.relations;
 
 /** Returns the symbols that stand alone on a side. x_0 and t_k are terms of sequences, but x0 would be a new symbol. */
 function subjectsOf(relation: Relation, { parsed, equations }: SortedTheorem): string[] {
@@ -246,9 +244,9 @@ function trainingSizes(sorted: SortedTheorem): string[] {
 }
 
 /** A record has only definitions, so `where: { D: '1' }` becomes the list ['D = 1']. */
-export function withListedRelations(spec: TheoremSpec<Rules>, { definitions }: ParsedTheorem): TheoremSpec<Rules> {
+export function withListedRelations({ statement, parsed: { definitions } }: SortedTheorem): Statement {
   const where = Object.entries(definitions).map(([key, { kind, text }]) =>
     kind === 'recurrence' ? text : `${key} ${kind === 'draw' ? '' : '= '}${text}`,
   );
-  return Array.isArray(spec.where) || where.length === 0 ? spec : { ...spec, where };
+  return Array.isArray(statement.spec.where) || where.length === 0 ? statement : statement.with({ where });
 }

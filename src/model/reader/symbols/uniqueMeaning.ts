@@ -16,46 +16,44 @@ import type { Suggestion } from '../../../common/edits.ts';
 import { proximalFactors, withRegularizer } from '../../../language/check/calls.ts';
 import { rejectSuperscript } from '../../../language/check/products.ts';
 import { labelledName, spellings, splitIndexSuffix } from '../../../language/check/references.ts';
-import { flattened, nodesOfStatement, operandNodes, targetNodes } from '../../../language/check/targets.ts';
+import { operandNodes, targetNodes } from '../../../language/check/targets.ts';
 import { isQuery } from '../../../language/ir/traverse.ts';
 import { allNodes, bareName, type NameNode, type Node, nameNode } from '../../../language/syntax/ast.ts';
-import { parseClaim, parseExpression } from '../../../language/syntax/parser.ts';
 import { adding, fail, replacing, spanText } from '../../../language/syntax/source.ts';
-import { parseStatements } from '../../../language/syntax/statements.ts';
 import type { ConfiguredMethod } from '../../definitions/method.ts';
 import { partsOf } from '../assumptions/implied.ts';
-import { baseOf } from '../formulas/distinctSymbols.ts';
+import { baseOf } from '../formulas/generatedNames.ts';
 import { namesIn, nodesIn } from '../formulas/nodes.ts';
 import type { Relation } from '../formulas/relations.ts';
 import { headOf, isEquation, sidesOf } from '../formulas/relations.ts';
 import { symbolOf, symbolsIn } from '../formulas/scalars.ts';
-import { claimNodes, formulaSources, sourcesOf } from '../methodLines/trees.ts';
+import { sourcesOf } from '../methodLines/trees.ts';
 import { constantsOf } from '../sorting/parse.ts';
 import type { SortedTheorem } from '../sorting/sort.ts';
+import { linesIn, nodesOf } from '../statement/entries.ts';
 import { subjectsOf } from '../system/indices.ts';
-import { whereRelations } from '../system/text.ts';
 
-export type WrittenText = ReturnType<typeof writtenText>;
+export type WrittenText = ReturnType<typeof listFormulas>;
+
+const writtenTexts = new WeakMap<SortedTheorem['parsed'], WrittenText>();
 
 /** The formulas as they were written. The reader of systems has renamed the symbols in its own. */
-export function writtenText({ spec, at, parsed: { libraryMethod, variables, lines } }: SortedTheorem) {
+export const writtenText = (sorted: SortedTheorem): WrittenText =>
+  writtenTexts.getOrInsertComputed(sorted.parsed, () => listFormulas(sorted));
+
+function listFormulas({ statement, parsed: { libraryMethod, variables, lines } }: SortedTheorem) {
+  const { spec, at, written, parseCondition } = statement;
   const names = libraryMethod ? [...Object.keys(libraryMethod.parameters), ...variables] : [];
   const configured = Object.values((spec.method as Partial<ConfiguredMethod> | undefined)?.with ?? {});
-  const sources = formulaSources(spec, at);
-  const statements = flattened(sources.method.flatMap(parseStatements));
+  const nodesOfTexts = (texts: readonly unknown[], field: string): Node[] =>
+    sourcesOf(texts, at(field)).flatMap((source) => allNodes(parseCondition(source)));
   return {
-    statements,
-    method: statements.flatMap(nodesOfStatement),
+    statements: linesIn(written.entries, 'method'),
+    method: nodesOf(written.entries, 'method'),
     /** The symbols of a built-in method, and the formulas of `gradientDescent({ eta: '1/L' })`. */
-    ofLibrary: [
-      ...names.map((name) => nameNode(name, lines.span)),
-      ...sourcesOf(configured, at('method')).flatMap((source) => allNodes(parseExpression(source))),
-    ],
-    relations: whereRelations(spec, at),
-    claims: [...sources.claims, ...sourcesOf([spec.when].flat(), at('when'))]
-      .map(parseClaim)
-      .flatMap(claimNodes)
-      .flatMap((claim) => allNodes(claim)),
+    ofLibrary: [...names.map((name) => nameNode(name, lines.span)), ...nodesOfTexts(configured, 'method')],
+    relations: written.whereRelations,
+    claims: [...nodesOf(written.entries, 'claims'), ...nodesOfTexts([spec.when].flat(), 'when')],
   };
 }
 

@@ -18,13 +18,13 @@ import {
 import { isFreeIn } from '../../../language/syntax/extent.ts';
 import { adding, fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.ts';
 import { FEASIBLE_SETS } from '../assumptions/qualifiers.ts';
-import { callNode, indexNode, namesIn } from '../formulas/nodes.ts';
+import { callNode, fixedIndex, indexNode, namesIn } from '../formulas/nodes.ts';
 import { comparison, headOf, NUMBER_SETS, numeral, sidesOf } from '../formulas/relations.ts';
 import { isInReals } from '../methodLines/initialParameters.ts';
 import { DIMENSION_NAME } from './check.ts';
 import { subjectsOf } from './indices.ts';
 import type { Loop } from './ranges.ts';
-import { type Entry, fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.ts';
+import { type Entry, indexSymbol, type Line, type SystemText, targetOf } from './text.ts';
 
 /** A family, or one of its members, with the relations that limit it. */
 export interface Arbitrary {

@@ -19,12 +19,12 @@ import {
   structureOf,
 } from '../../../language/syntax/ast.ts';
 import { fail, replacing, spanText } from '../../../language/syntax/source.ts';
-import { indexNode, mapChildren, namesIn, nodesIn, steppedSymbols } from '../formulas/nodes.ts';
+import { fixedIndex, indexNode, mapChildren, namesIn, nodesIn, steppedSymbols } from '../formulas/nodes.ts';
 import { sidesOf } from '../formulas/relations.ts';
 import { claimNodes } from '../methodLines/trees.ts';
 import { RANDOM_ORACLES } from './samples.ts';
 import { neededBy, sequencesOf } from './starts.ts';
-import { fixedIndex, indexSymbol, type Line, type SystemText, targetOf } from './text.ts';
+import { indexSymbol, type Line, type SystemText, targetOf } from './text.ts';
 
 type Mean = NodeOf<'conditionalMean'>;
 

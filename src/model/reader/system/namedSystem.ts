@@ -7,14 +7,16 @@
 import { DefinitionError } from '../../../common/errors.ts';
 import { didYouMean } from '../../../common/suggestions.ts';
 import { parseExpression } from '../../../language/syntax/parser.ts';
-import { parseQuantified } from '../../../language/syntax/statements.ts';
 import type { ConfiguredMethod, Method, MethodText } from '../../definitions/method.ts';
 import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
 import { namesIn, nodesIn } from '../formulas/nodes.ts';
-import { headOf, isEquation, relationsIn } from '../formulas/relations.ts';
+import type { Relation } from '../formulas/relations.ts';
+import { headOf, isEquation } from '../formulas/relations.ts';
 import { symbolsIn } from '../formulas/scalars.ts';
+import { parseEntry } from '../statement/entries.ts';
+import { Formulas, Statement } from '../statement/statement.ts';
 import type { FieldName } from '../subjects/subject.ts';
-import { systemFeatureOf } from './text.ts';
+import { systemFeatureOf } from './needsSystem.ts';
 
 export interface NamedSystem {
   readonly title: string;
@@ -35,16 +37,25 @@ export function namedSystemOf(text: MethodText | undefined): NamedSystem | undef
   const { title, rule: lines, defaults } = method;
   const where = `method ${title}`;
   if (lines === undefined) return undefined;
-  const isSystem = Boolean(systemFeatureOf({ method: lines }, () => where));
-  if (!isSystem) return undefined;
+  const written = parsedLines.getOrInsertComputed(method, () => parseSystem(lines, where));
+  if (!written) return undefined;
   const formulas = { ...defaults, ...overrides };
-  expectFreeSymbols(lines, Object.keys(formulas), where);
+  expectFreeSymbols(written, Object.keys(formulas), where);
   return { title, lines, formulas };
 }
 
+const parsedLines = new WeakMap<Method, Relation[] | undefined>();
+
+/** Returns the equations of a method if they are a system. */
+function parseSystem(lines: string, where: string): Relation[] | undefined {
+  const written = new Formulas([parseEntry('method', { text: lines, where })]);
+  return systemFeatureOf({ spec: { method: lines }, written, propertiesOf: () => [] })
+    ? written.methodRelations
+    : undefined;
+}
+
 /** Throws unless each name occurs in the lines, and is not defined by the left side of an equation. */
-function expectFreeSymbols(lines: string, names: readonly string[], where: string): void {
-  const relations = relationsIn(parseQuantified({ text: lines, where }));
+function expectFreeSymbols(relations: readonly Relation[], names: readonly string[], where: string): void {
   const defined = relations.filter(isEquation).map(({ left }) => headOf(left));
   const symbols = namesIn(nodesIn(relations)).map(({ name }) => name);
   const freeSymbols = symbols.filter((name) => !defined.includes(name));
@@ -58,13 +69,13 @@ function expectFreeSymbols(lines: string, names: readonly string[], where: strin
 }
 
 /**
- * Writes out the method of a theorem if it is a named system.
+ * Parses a theorem, after writing out its method if that is a named system.
  *
  * @throws {@link DefinitionError} if the theorem has a symbol with the name of a parameter that has a formula.
  */
-export function withSystemLines(spec: TheoremSpec<Rules>, at: FieldName): TheoremSpec<Rules> {
+export function readStatement(spec: TheoremSpec<Rules>, at: FieldName): Statement {
   const system = namedSystemOf(spec.method);
-  if (!system) return spec;
+  if (!system) return Statement.read(spec, at);
   const { where: definitions = [] } = spec;
   const formulas = Object.entries(system.formulas).filter(([name, formula]) => formula !== name);
   const declared = { ...spec.parameters, ...(Array.isArray(definitions) ? {} : definitions) };
@@ -78,11 +89,13 @@ export function withSystemLines(spec: TheoremSpec<Rules>, at: FieldName): Theore
       problem: `"${clash}" has one meaning in the method and another in the theorem`,
       advice: `A system shares its symbols with the theorem. Rename one of them, or set ${clash}: '${clash}' in the method.`,
     });
-  return {
+  const written = {
     ...spec,
+    standardSymbols: false,
     method: system.lines,
     where: Array.isArray(definitions)
       ? [...definitions, ...formulas.map(([name, formula]) => `${name} = ${formula}`)]
       : { ...definitions, ...Object.fromEntries(formulas) },
   };
+  return Statement.read(written, at, { title: system.title, input: spec });
 }

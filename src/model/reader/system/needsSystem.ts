@@ -10,18 +10,17 @@ import { GRADIENT_NAMES } from '../../../language/check/samples.ts';
 import { Start } from '../../../language/check/start.ts';
 import { nodesOfStatement, offsetOf, scriptsOf } from '../../../language/check/targets.ts';
 import { allNodes, bareName, COIN, childNodes, type Node, ungrouped } from '../../../language/syntax/ast.ts';
-import { parseClaim, parseExpression } from '../../../language/syntax/parser.ts';
 import { type Span, spanText } from '../../../language/syntax/source.ts';
-import { parseStatements } from '../../../language/syntax/statements.ts';
 import { assumptions as library } from '../../library/assumptions.ts';
 import type { Property } from '../assumptions/assumptions.ts';
-import { formulasAmong, splitAssumptions } from '../assumptions/splitAssumptions.ts';
-import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { formulasAmong } from '../assumptions/splitAssumptions.ts';
 import { isListedFamily, nodesIn, steppedSymbols } from '../formulas/nodes.ts';
-import { headOf, isEquation, parseRelations, type Relation, sidesOf, statementOf } from '../formulas/relations.ts';
-import { isMatrixDeclaration, mayDeclareMatrix } from '../methodLines/matrixShape.ts';
-import { claimNodes, formulaSources, sourcesOf } from '../methodLines/trees.ts';
-import type { FieldName } from '../subjects/subject.ts';
+import { headOf, isEquation, type Relation, sidesOf, statementOf } from '../formulas/relations.ts';
+import { isMatrixDeclaration } from '../methodLines/matrixShape.ts';
+import { claimNodes } from '../methodLines/trees.ts';
+import type { Formulas, Statement } from '../statement/statement.ts';
+import { findClaimFeature } from './claimFeatures.ts';
+import { findNumberRecursion, latestTerms, type SequenceTerm } from './numberSequences.ts';
 
 /** The distributions of the vectors that an update rule can draw. */
 const VECTOR_DRAWS = ['normal', 'uniform', 'exponential', 'signs'];
@@ -30,26 +29,56 @@ export const isOfNetwork = (assumption: Property | string): boolean =>
   typeof assumption !== 'string' && ownValue(library, assumption.name)?.axis === 'network';
 
 /** Tests whether a theorem assumes something about a network, whose mixing matrix is then W. */
-function assumesNetwork({ assumes = [] }: Pick<TheoremSpec<Rules>, 'assumes'>, at: FieldName): boolean {
-  const sources = sourcesOf(assumes, at('assumes'));
-  const { named } = splitAssumptions(sources, { method: [], parseConstant: parseExpression });
-  return named.some(({ assumption }) => isOfNetwork(assumption));
-}
+const assumesNetwork = ({ written, propertiesOf }: Written): boolean =>
+  written
+    .of('assumes')
+    .some(
+      ({ source, lines }) =>
+        lines.length === 0 && propertiesOf(source).some(({ assumption }) => isOfNetwork(assumption)),
+    );
 
-/** Parses those assumptions that may declare a matrix. */
-const assumedRelations = ({ assumes = [] }: Pick<TheoremSpec<Rules>, 'assumes'>, at: FieldName): Relation[] =>
-  formulasAmong(sourcesOf(assumes, at('assumes')).filter(mayDeclareMatrix)).flatMap(parseRelations);
+/** Returns the relations of the assumptions that are formulas. */
+const assumedRelations = (formulas: Formulas): Relation[] =>
+  formulasAmong(formulas.of('assumes').map(({ source }) => source)).flatMap((source) => formulas.relationsOf(source));
+
+const claimsOf = (formulas: Formulas): Node[] => formulas.of('claims').flatMap(({ tree }) => claimNodes(tree));
+
+/** A theorem with its formulas before any symbol is renamed. */
+type Written = Pick<Statement, 'spec' | 'written' | 'propertiesOf'>;
 
 /**
- * Returns the first part of a method that an update rule cannot have, with its text. The result completes the sentence
- * "The method has ...".
+ * Returns the first part of a method that an update rule cannot have, with its text, or undefined for an update rule. The
+ * result completes the sentence "The method has ...", as 'several indices, in "y_{j+1}^k"' does.
  */
-export function findSystemFeature(
-  spec: TheoremSpec<Rules>,
-  method: readonly Relation[],
-  where: readonly Relation[],
-  at: FieldName,
-): string | undefined {
+export function systemFeatureOf(statement: Written): string | undefined {
+  const method = statement.written.methodRelations;
+  const feature = method && findSystemFeature(statement, method);
+  const recursion = feature ? undefined : numberRecursionOf(statement);
+  return recursion ? `a recursion of numbers, in "${spanText(recursion.span)}"` : feature;
+}
+
+/** Returns the recursion of a lemma about sequences of numbers. Without a method, it is one of the hypotheses. */
+export function numberRecursionOf({ spec, written }: Written): Relation | undefined {
+  const assumed = written.of('assumes').map(({ source }) => source);
+  const hasProblem =
+    spec.computation || spec.parameters?.x0 !== undefined || formulasAmong(assumed).length < assumed.length;
+  if (hasProblem) return undefined;
+  const method = spec.method === undefined ? [] : written.methodRelations;
+  const where = spec.method !== undefined || Array.isArray(spec.where) ? written.whereRelations : [];
+  const recursion = method && findNumberRecursion(method, [...assumedRelations(written), ...where], claimsOf(written));
+  const isData = (term: SequenceTerm): boolean => Object.hasOwn(spec.parameters ?? {}, term.node.name);
+  return recursion && !latestTerms(recursion).some(isData) ? recursion : undefined;
+}
+
+/** Returns the part of the claims for which an update rule may have to be read as a system. */
+export function claimFeatureOf({ written }: Written): string | undefined {
+  const method = written.methodRelations;
+  return method && findClaimFeature(claimsOf(written), method, written.whereRelations);
+}
+
+function findSystemFeature(statement: Written, method: readonly Relation[]): string | undefined {
+  const { spec, written } = statement;
+  const where = written.whereRelations;
   const lines = method.filter(isEquation);
   const quoted = (feature: string, part: Located | undefined): string | undefined =>
     part && `${feature}, in "${spanText(part.span).trim()}"`;
@@ -62,13 +91,12 @@ export function findSystemFeature(
     bareName(left.callee) === 'f' &&
     !hasOracle(left, [...method, ...where]);
   if (spec.parameters?.x0 !== undefined || where.some(isOwnFunction)) return undefined;
-  const sources = formulaSources(spec, at);
   const start = new Start({
     counter: steppedSymbols(lines)[0] ?? DEFAULT_NOTATION.counter,
     ...spec.notation,
-    method: sources.method.flatMap(parseStatements),
+    method: written.of('method').flatMap(({ lines }) => lines),
     definitions: where.filter(isEquation).map(statementOf),
-    claims: sources.claims.map(parseClaim).flatMap(claimNodes),
+    claims: claimsOf(written),
     hypotheses: where.flatMap(sidesOf),
   });
   return (
@@ -76,8 +104,8 @@ export function findSystemFeature(
     quoted('arbitrary values with indices', findArbitraryFamily(method, where)) ??
     quoted('a computed iteration', findComputedIteration(lines)) ??
     quoted('only copies or coordinates of an iterate', findOnlyFamily(lines)) ??
-    quoted('a matrix', findMatrix(method, where, assumesNetwork(spec, at))) ??
-    quoted('a matrix', [...method, ...where, ...assumedRelations(spec, at)].find(isMatrixDeclaration)) ??
+    quoted('a matrix', findMatrix(method, where, assumesNetwork(statement))) ??
+    quoted('a matrix', [...method, ...where, ...assumedRelations(written)].find(isMatrixDeclaration)) ??
     quoted('an initial value in another iteration', start.findOtherStart()) ??
     quoted('a sample in an initial value', findInitialSample(start))
   );

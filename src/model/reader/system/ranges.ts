@@ -15,11 +15,11 @@ import {
   ungrouped,
 } from '../../../language/syntax/ast.ts';
 import { fail, isSameLine, spanText } from '../../../language/syntax/source.ts';
-import { namesIn, pointsOfOracles } from '../formulas/nodes.ts';
+import { fixedIndex, namesIn, pointsOfOracles } from '../formulas/nodes.ts';
 import { comparison, numeral } from '../formulas/relations.ts';
 import { DIMENSION_NAME } from './check.ts';
 import { subjectsOf } from './indices.ts';
-import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.ts';
+import { type Entry, indexSymbol, type SystemText, targetOf } from './text.ts';
 
 interface Range {
   readonly entry: Entry;

@@ -7,7 +7,7 @@ import { maxOf } from '../../../common/arrays.ts';
 import { bareName, type Node, nameNode } from '../../../language/syntax/ast.ts';
 import { isFreeIn } from '../../../language/syntax/extent.ts';
 import { fail, isSameLine, type Span, spanText } from '../../../language/syntax/source.ts';
-import { indexNode, mapRelation, namesIn, nodesIn, substituteName } from '../formulas/nodes.ts';
+import { fixedIndex, indexNode, mapRelation, namesIn, nodesIn, substituteName } from '../formulas/nodes.ts';
 import { sidesOf } from '../formulas/relations.ts';
 import {
   expectNoLimitedTerm,
@@ -21,7 +21,7 @@ import {
 import { numbersWithin, type SidedLimit } from './arbitrary.ts';
 import { isRecursiveInequality, latestTerms, type SequenceTerm, sequenceTerm } from './numberSequences.ts';
 import { missingTerms, positionsOf, type Sequence, sequencesOf } from './starts.ts';
-import { type Entry, fixedIndex, type Line, type SystemText, targetOf } from './text.ts';
+import { type Entry, type Line, type SystemText, targetOf } from './text.ts';
 
 /** A hypothesis such as `a_k >= 0`, which also applies to the initial values. */
 export interface GeneralLimit {

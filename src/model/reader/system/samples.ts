@@ -21,9 +21,9 @@ import {
   UNNAMED_SAMPLE,
 } from '../../../language/syntax/ast.ts';
 import { fail, replacing, spanText } from '../../../language/syntax/source.ts';
-import { callNode, indexNode, mapChildren, namesIn, nodesIn, rewriteNodes } from '../formulas/nodes.ts';
+import { callNode, fixedIndex, indexNode, mapChildren, namesIn, nodesIn, rewriteNodes } from '../formulas/nodes.ts';
 import { type Relation, statementOf } from '../formulas/relations.ts';
-import { type Entry, fixedIndex, indexSymbol, type SystemText, targetOf } from './text.ts';
+import { type Entry, indexSymbol, type SystemText, targetOf } from './text.ts';
 
 /** The standard names of a compressor and of an inexact gradient. */
 export const RANDOM_ORACLES: Readonly<Record<string, string>> = { C: 'C', Ccal: 'C', d: 'd' };
@@ -48,14 +48,14 @@ type Call = NodeOf<'call' | 'derivative'>;
 
 /**
  * Adds `g_k = ∇f(x_k; ξ_k)` if the method leaves g_k undefined, as an update rule may. Without a conditional
- * expectation, nothing says that g_k is random.
+ * expectation, nothing says that g_k is random. Returns whether it has added the line.
  */
-export function defineGradient(text: SystemText, counter: string, assumed: readonly Relation[]): void {
-  if (!text.nodes.some(({ kind }) => kind === 'conditionalMean')) return;
+export function defineGradient(text: SystemText, counter: string, assumed: readonly Relation[]): boolean {
+  if (!text.nodes.some(({ kind }) => kind === 'conditionalMean')) return false;
   const statements = text.lines.filter(({ isOfMethod }) => isOfMethod).map(statementOf);
   const numbers = [...text.numbers, ...text.lines.map((line) => targetOf(line)!.name)];
   const [added] = withGradientDefined(statements, { counter, numbers });
-  if (added === statements[0] || added.kind !== 'assign' || added.value.kind !== 'call') return;
+  if (added === statements[0] || added.kind !== 'assign' || added.value.kind !== 'call') return false;
   const { target, value, span } = added;
   const [objective = 'f'] = [...text.nodes, ...nodesIn(assumed)].flatMap((node) =>
     node.kind === 'derivative' ? node.callee.name : [],
@@ -69,14 +69,18 @@ export function defineGradient(text: SystemText, counter: string, assumed: reado
     span,
   };
   text.entries = [{ kind: 'equation', left: target, right, isOfMethod: true, span }, ...text.entries];
+  return true;
 }
 
-export function identifySamples(text: SystemText, setting: SampleSetting): void {
+/** Returns whether the stochastic gradients are written as samples of ∇f. A bare g(x) may be any estimate. */
+export function identifySamples(text: SystemText, setting: SampleSetting): boolean {
   const samples = new Samples(setting);
   text.apply((node, entry) => (entry && !text.isLine(entry) ? node : samples.visit(node, { entry, bound: [] })));
+  return samples.isWritten;
 }
 
 class Samples {
+  isWritten = false;
   /** The names of the samples, and the arguments of the compressors without indices. */
   private readonly names: string[] = [];
   private readonly compressed: string[] = [];
@@ -137,6 +141,7 @@ class Samples {
   private sampled(node: Call, sample: NameNode, place: Place, component?: Node): Node {
     const { args, span } = node;
     const isNamed = sample !== node.callee && sample.name !== UNNAMED_SAMPLE;
+    this.isWritten ||= sample !== node.callee;
     const own = isNamed ? this.indicesOfSample(sample, place) : this.indicesOfCall(node, sample.subscripts, place);
     const indices = separated(own, this.names, sample.name, node);
     return {

@@ -39,7 +39,7 @@ export function Form({ form, error, update }: Props) {
     <div class="write">
       {FIELDS.map((field) => {
         const [label, help] = LABELS[field];
-        const isInvalid = error?.field === field;
+        const errors = allErrors(error).filter((found) => found.field === field);
         return (
           <div key={field} class="field">
             <label for={`field-${field}`}>
@@ -49,7 +49,7 @@ export function Form({ form, error, update }: Props) {
               id={`field-${field}`}
               value={form[field]}
               rows={form[field].split('\n').length}
-              aria-invalid={isInvalid}
+              aria-invalid={errors.length > 0}
               aria-describedby={`error-${field}`}
               spellcheck={false}
               autocapitalize="off"
@@ -57,7 +57,9 @@ export function Form({ form, error, update }: Props) {
               onInput={({ currentTarget }) => update({ [field]: currentTarget.value })}
             />
             <div id={`error-${field}`} aria-live="polite">
-              {isInvalid && <ErrorMessage error={error} />}
+              {errors.map((found, i) => (
+                <ErrorMessage key={i} error={found} />
+              ))}
             </div>
           </div>
         );
@@ -77,6 +79,8 @@ export function Form({ form, error, update }: Props) {
     </div>
   );
 }
+
+const allErrors = (error?: FormError): FormError[] => (error ? [error, ...(error.otherErrors ?? [])] : []);
 
 /** Shows what is wrong, the offending text with its span marked, the hint, the suggestions and the reference. */
 export function ErrorMessage({ error }: { readonly error: FormError }) {

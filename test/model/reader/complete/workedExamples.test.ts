@@ -1,15 +1,17 @@
 /** Executes the examples in the headers of complete.ts, parse.ts, equations.ts and implied.ts. */
+
 import { describe, expect, it } from 'vitest';
 import { latexOfSyntax } from '../../../../src/language/print/latexOfSyntax.ts';
 import { type Span, spanText } from '../../../../src/language/syntax/source.ts';
 import type { Rules, TheoremSpec } from '../../../../src/model/reader/fields/theoremSpec.ts';
 import { parseTheorem } from '../../../../src/model/reader/sorting/parse.ts';
 import { sortHypotheses } from '../../../../src/model/reader/sorting/sort.ts';
+import { Statement } from '../../../../src/model/reader/statement/statement.ts';
 import { complete } from '../../../../src/model/reader/symbols/completeTheorem.ts';
 import type { TestText } from '../../../support/stated.ts';
 
 const at = (field: string): string => field;
-const spec = (text: TestText) => text as TheoremSpec<Rules>;
+const spec = (text: TestText) => Statement.read(text as TheoremSpec<Rules>, at);
 const textOf = ({ span }: { span: Span }): string => spanText(span);
 
 describe('complete', () => {
@@ -20,7 +22,7 @@ describe('complete', () => {
       where: ['eta <= 1/L', 'R = |w_0 - w*|'],
       claim: '0 <= F(w_t) - F* <= R^2/(2*eta*t)',
     });
-    const completed = complete(input, at);
+    const completed = complete(input);
     expect(completed).toMatchObject({
       assumes: ['convex', 'smooth(L)', 'minimizer'],
       defaults: [{ id: 'solution', text: 'minimizer' }],
@@ -47,7 +49,7 @@ describe('parseTheorem', () => {
   });
 
   it('gives the values of the worked example', () => {
-    const parsed = parseTheorem(input, at);
+    const parsed = parseTheorem(input);
     expect(parsed).toMatchObject({
       subject: 'method',
       assumptions: [{ name: 'convex' }],
@@ -59,19 +61,19 @@ describe('parseTheorem', () => {
   });
 
   it('guesses the first index if no formula mentions it', () => {
-    const parsed = parseTheorem({ ...input, claim: 'F(w_N) - F* <= 1/N' }, at);
+    const parsed = parseTheorem(spec({ ...input.spec, claim: 'F(w_N) - F* <= 1/N' }));
     expect(parsed).toMatchObject({ roles: { first: 0 }, isFirstGuessed: true });
   });
 
   it('reads a theorem without a method and assumptions as one about data', () => {
-    expect(parseTheorem(spec({ where: ['a > 0'], claim: 'a + 1/a >= 2' }), at).subject).toBe('data');
+    expect(parseTheorem(spec({ where: ['a > 0'], claim: 'a + 1/a >= 2' })).subject).toBe('data');
   });
 });
 
 describe('Equations', () => {
   function sort(method: string, where: readonly string[]) {
     const input = spec({ assumes: ['smooth(L)'], method, where, claim: 'f(x_t) - f* <= 1' });
-    const { equations, parsed } = sortHypotheses(input, at);
+    const { equations, parsed } = sortHypotheses(input);
     const definitions = Object.entries(equations.definitions).map(([key, definition]) => [
       key,
       definition.kind === 'formula' && latexOfSyntax(definition.node),
@@ -105,7 +107,7 @@ describe('Equations', () => {
 
 describe('withImplied', () => {
   const implied = (assumes: readonly string[], method: string, quantity: string) =>
-    sortHypotheses(spec({ assumes, method, claim: `${quantity} <= 1` }), at).assumptions;
+    sortHypotheses(spec({ assumes, method, claim: `${quantity} <= 1` })).assumptions;
 
   it.each([
     ['smooth(L)', 'x+ = x - ∇f(x)/L', '|∇f(x)|', []],

@@ -1,7 +1,10 @@
 /** Executes the examples in the headers of text.ts, standardForm.ts and starts.ts. */
+
 import { describe, expect, it } from 'vitest';
 import { latexOfSyntax } from '../../../../src/language/print/latexOfSyntax.ts';
+import { Statement } from '../../../../src/model/reader/statement/statement.ts';
 import { lowerSuperscripts } from '../../../../src/model/reader/system/indices.ts';
+import { systemFeatureOf } from '../../../../src/model/reader/system/needsSystem.ts';
 import { toStandardForm } from '../../../../src/model/reader/system/standardForm.ts';
 import {
   addStarts,
@@ -10,9 +13,9 @@ import {
   positionsOf,
   sequencesOf,
 } from '../../../../src/model/reader/system/starts.ts';
-import { type Line, SystemText, systemFeatureOf } from '../../../../src/model/reader/system/text.ts';
+import { type Line, SystemText } from '../../../../src/model/reader/system/text.ts';
 
-const at = (field: string): string => field;
+const read = (spec) => Statement.read(spec, (field) => field);
 const latexOf = (line: Line): string =>
   `${latexOfSyntax(line.left)} = ${line.kind === 'equation' && latexOfSyntax(line.right)}`;
 
@@ -24,10 +27,10 @@ const INNER_STEPS = {
 
 describe('SystemText', () => {
   it('gives the values of the worked example', () => {
-    expect(systemFeatureOf(INNER_STEPS, at)).toBe('several indices, in "y_{j+1}^k"');
-    expect(systemFeatureOf({ ...INNER_STEPS, method: 'x+ = x - eta*∇f(x)' }, at)).toBeUndefined();
+    expect(systemFeatureOf(read(INNER_STEPS))).toBe('several indices, in "y_{j+1}^k"');
+    expect(systemFeatureOf(read({ ...INNER_STEPS, method: 'x+ = x - eta*∇f(x)' }))).toBeUndefined();
 
-    const text = new SystemText(INNER_STEPS, at);
+    const text = new SystemText(read(INNER_STEPS));
     expect(text.entries.map((entry) => [entry.kind, entry.isOfMethod ?? false, text.isLine(entry)])).toEqual([
       ['equation', true, true],
       ['equation', true, true],
@@ -41,7 +44,7 @@ describe('SystemText', () => {
   });
 
   it('takes an equation for a line unless its left side is a declared number', () => {
-    const text = new SystemText({ ...INNER_STEPS, where: ['eta = 1/L', 'L = 1'] }, at);
+    const text = new SystemText(read({ ...INNER_STEPS, where: ['eta = 1/L', 'L = 1'] }));
     text.numbers.add('L');
     expect(text.lines.slice(3).map(latexOf)).toEqual(['\\eta = \\frac{1}{L}']);
   });
@@ -51,7 +54,7 @@ describe('toStandardForm', () => {
   const setting = { assumptions: [], assumed: [], hasNetwork: false, isAboutNumbers: false };
 
   it('gives the values of the worked example', () => {
-    const text = new SystemText(INNER_STEPS, at);
+    const text = new SystemText(read(INNER_STEPS));
     const form = toStandardForm(text, setting);
     expect(form).toMatchObject({
       notation: { iterate: 'x', counter: 'k', horizon: 'K', objective: 'f' },
@@ -75,7 +78,7 @@ describe('toStandardForm', () => {
   });
 
   it('guesses the first iteration if the claim does not mention x_0', () => {
-    const text = new SystemText({ ...INNER_STEPS, claim: 'f(x^K) - f* <= 1/K' }, at);
+    const text = new SystemText(read({ ...INNER_STEPS, claim: 'f(x^K) - f* <= 1/K' }));
     expect(toStandardForm(text, setting)).toMatchObject({ first: 0, isFirstGuessed: true });
   });
 });
@@ -83,7 +86,7 @@ describe('toStandardForm', () => {
 describe('the start of a system', () => {
   const HEAVY_BALL = 'x_{k+1} = x_k - a_k*∇f(x_k) + b*(x_k - x_{k-1})';
   const system = (lines: readonly string[], claim = 'f(x_k) <= 1') =>
-    new SystemText({ method: [HEAVY_BALL, ...lines], claim }, at);
+    new SystemText(read({ method: [HEAVY_BALL, ...lines], claim }));
 
   it('gives the values of the worked example', () => {
     const text = system(['a_{k+1} = a_k/2', 'a_1 = 1']);

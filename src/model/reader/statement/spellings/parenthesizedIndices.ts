@@ -11,19 +11,19 @@
  * A variable that has no index anywhere in the text is left to the type checker, which refuses such a parenthesis.
  */
 
-import { FormulaError } from '../../common/errors.ts';
-import { ASYMPTOTIC } from '../../language/check/calls.ts';
-import { DEFAULT_NOTATION } from '../../language/check/prelude.ts';
-import { flattened, offsetOf, operandNodes, scriptsOf, targetNodes } from '../../language/check/targets.ts';
-import { isScalarFunction } from '../../language/ir/functions.ts';
-import { allNodes, bareName, type NameNode, type Node, ungrouped } from '../../language/syntax/ast.ts';
-import { parseClaim } from '../../language/syntax/parser.ts';
-import { failAsIndexOrFactor, type Source, type Span, spanning, spanText } from '../../language/syntax/source.ts';
-import { parseStatements } from '../../language/syntax/statements.ts';
-import type { Rules, TheoremSpec } from './fields/theoremSpec.ts';
-import { claimNodes, formulaSources } from './methodLines/trees.ts';
-import type { FieldName } from './subjects/subject.ts';
-import { mapFormulas } from './suggest.ts';
+import { FormulaError } from '../../../../common/errors.ts';
+import { ASYMPTOTIC } from '../../../../language/check/calls.ts';
+import { DEFAULT_NOTATION } from '../../../../language/check/prelude.ts';
+import { offsetOf, scriptsOf } from '../../../../language/check/targets.ts';
+import { isScalarFunction } from '../../../../language/ir/functions.ts';
+import type { StatementNode } from '../../../../language/syntax/ast.ts';
+import { allNodes, bareName, type NameNode, type Node, ungrouped } from '../../../../language/syntax/ast.ts';
+import { failAsIndexOrFactor, type Span, spanning, spanText } from '../../../../language/syntax/source.ts';
+import type { Item } from '../../../../language/syntax/statements.ts';
+import type { Rules, TheoremSpec } from '../../fields/theoremSpec.ts';
+import { mapChildren } from '../../formulas/nodes.ts';
+import { type Entry, linesIn, nodesOf, replacedIn, withTree } from '../entries.ts';
+import type { Spelling } from '../rewrite.ts';
 
 /** A name with a parenthesis after it, as in `x_i(t)` and `α^2(t)`. */
 interface Application {
@@ -46,31 +46,18 @@ function applicationsIn(node: Node): Application[] {
   });
 }
 
-/** Returns all nodes of a text. One that is no formula, such as `L-smooth@each`, has none. */
-export function nodesOfText(source: Source): Node[] {
-  const readings = [
-    () => flattened(parseStatements(source)).flatMap((line) => [...targetNodes(line), ...operandNodes(line)]),
-    () => claimNodes(parseClaim(source)),
-  ];
-  for (const read of readings)
-    try {
-      return read().flatMap((root) => allNodes(root));
-    } catch (error) {
-      if (!(error instanceof FormulaError)) throw error;
-    }
-  return [];
-}
-
 /** Returns the t of a line `x(t+1) = ...` or `x(t) = x(t-1) - ...`. */
-function counterInParentheses(method: readonly Node[]): string | undefined {
-  const counterOf = (node: Node): string | undefined => {
-    if (node.kind !== 'binary' || node.operator !== '=' || node.left.kind !== 'call') return undefined;
-    const [target] = applicationsIn(node.left);
+function counterInParentheses(method: readonly StatementNode[]): string | undefined {
+  const counterOf = (line: StatementNode): string | undefined => {
+    const equation = line.kind === 'suppose' && line.condition.kind === 'binary' ? line.condition : undefined;
+    if (equation?.operator !== '=' || equation.left.kind !== 'call') return undefined;
+    const [target] = applicationsIn(equation.left);
     const index = target && offsetOf(target.content);
     const isEarlier = ({ head, content }: Application): boolean =>
       head.name === target.head.name && offsetOf(content)?.symbol === index?.symbol && offsetOf(content)!.offset < 0;
     if (!index?.symbol) return undefined;
-    return index.offset > 0 || allNodes(node.right).flatMap(applicationsIn).some(isEarlier) ? index.symbol : undefined;
+    const isStep = index.offset > 0 || allNodes(equation.right).flatMap(applicationsIn).some(isEarlier);
+    return isStep ? index.symbol : undefined;
   };
   return method.map(counterOf).find(Boolean);
 }
@@ -86,13 +73,17 @@ class Sequences {
   private readonly indices: Set<string>;
   private readonly nodes: readonly Node[];
 
+  /** All nodes but those of the assumptions, in which the letter of the iterate is any point. */
+  private readonly ofRun: readonly Node[];
+
   constructor(
-    method: readonly Node[],
-    nodes: readonly Node[],
+    entries: readonly Entry[],
     { counter, horizon = DEFAULT_NOTATION.horizon }: NonNullable<TheoremSpec<Rules>['notation']>,
   ) {
-    this.nodes = nodes;
-    const written = counterInParentheses(method);
+    const nodes = (this.nodes = nodesOf(entries));
+    const method = nodesOf(entries, 'method');
+    const written = counterInParentheses(linesIn(entries, 'method'));
+    this.ofRun = nodesOf(entries, 'method', 'where', 'record', 'claims');
     const scripts = method.flatMap((node) => scriptsOf(node)?.scripts ?? []).map(offsetOf);
     const shifted = scripts.flatMap((script) => (script?.symbol && script.offset !== 0 ? script.symbol : []));
     const named = [counter ?? [], written ?? [], shifted].flat();
@@ -130,7 +121,7 @@ class Sequences {
   /** Tests whether a name also stands without an index, as the constant of `α(t) = α/√t` does. */
   private isAlsoConstant(name: string): boolean {
     const heads = new Set<Node>(this.nodes.flatMap(applicationsIn).map(({ head }) => head));
-    return this.nodes.some((node) => bareName(node) === name && !heads.has(node));
+    return this.ofRun.some((node) => bareName(node) === name && !heads.has(node));
   }
 
   /** Tests for a formula of numbers, as opposed to the point in `f(x(t))`. */
@@ -168,42 +159,57 @@ class Sequences {
 const isRealFunction = (node: Node): boolean =>
   node.kind === 'call' && ['log', 'ln', 'exp', 'sqrt'].includes(node.callee.name);
 
-/** Writes `x_i(t)` as `x_{i,t}`, and keeps the text of the letter. */
-function withSubscript({ head, exponent, content }: Application): string {
-  const letter = spanText(head.span).replace(head.subscripts.length > 0 ? /\s*_.*$/s : /$/, '');
-  const indices = [...head.subscripts, content].map(({ span }) => spanText(span));
-  return `${letter}_{${indices.join(',')}}${exponent ? `^{${spanText(exponent.span)}}` : ''}`;
+/** Returns `x_{i,t}` for `x_i(t)`, and `α_t^2` for `α^2(t)`. */
+function withSubscript({ head, exponent, content, span }: Application, lower: (node: Node) => Node): Node {
+  const base = { ...head, subscripts: [...head.subscripts, content].map(lower), span };
+  return exponent ? { kind: 'power', base, exponent, span } : base;
 }
 
-/**
- * Writes each index in parentheses as a subscript.
- *
- * @throws {@link FormulaError} at a parenthesis that could also be a factor.
- */
-export function withIndicesAsSubscripts(spec: TheoremSpec<Rules>, at: FieldName): TheoremSpec<Rules> {
-  if (!spec.method) return spec;
-  const { method, where, claims } = formulaSources(spec, at);
-  const fields = new Map([...method, ...where, ...claims].map((source) => [source.text, source.where]));
-  const parsed = new Map<string, Node[]>();
-  mapFormulas(spec, (text) => {
-    parsed.set(text, nodesOfText({ text, where: fields.get(text) ?? at('') }));
-    return text;
-  });
-  const all = [...parsed.values()].flat();
-  if (!all.flatMap(applicationsIn).some(({ content }) => mayBeIndex(content))) return spec;
-  const ofMethod = method.flatMap(({ text }) => parsed.get(text) ?? []);
-  const sequences = new Sequences(ofMethod, all, spec.notation ?? {});
-  const rewritten = new Map<string, string>();
-  for (const [text, nodes] of parsed) {
-    const found = new Map(nodes.flatMap(applicationsIn).map((application) => [application.span.from, application]));
-    const indices = [...found.values()].filter((application) => sequences.isIndex(application));
-    const replace = (rest: string, application: Application): string =>
-      rest.slice(0, application.span.from) + withSubscript(application) + rest.slice(application.span.to);
-    if (indices.length > 0)
-      rewritten.set(text, indices.toSorted((a, b) => b.span.from - a.span.from).reduce(replace, text));
-  }
-  return rewritten.size > 0 ? mapFormulas(spec, (text) => rewritten.get(text) ?? text) : spec;
+/** A line `x(t+1) = ...` was parsed as a condition. With its subscript, it is an assignment. */
+function asAssignment(item: Item): Item {
+  const equation = item.kind === 'suppose' && item.condition.kind === 'binary' ? item.condition : undefined;
+  return equation?.operator === '=' && scriptsOf(equation.left)
+    ? { kind: 'assign', target: equation.left, value: equation.right, span: equation.span }
+    : item;
 }
+
+const DESCENT = { assumes: ['smooth(L)'] };
+
+export const parenthesizedIndices: Spelling = {
+  example: [
+    { ...DESCENT, method: 'x(t+1) = x(t) - a(t)*∇f(x(t))', where: ['a(t) <= 1/L'], claim: 'f(x(t)) <= f(x(0))' },
+    { ...DESCENT, method: 'x_{t+1} = x_t - a_t*∇f(x_t)', where: ['a_t <= 1/L'], claim: 'f(x_t) <= f(x_0)' },
+  ],
+  plan(entries, { method, notation = {} }) {
+    if (
+      !method ||
+      !nodesOf(entries)
+        .flatMap(applicationsIn)
+        .some(({ content }) => mayBeIndex(content))
+    )
+      return undefined;
+    const sequences = new Sequences(entries, notation);
+    const lower = (node: Node): Node => lowered(node) ?? mapChildren(node, lower);
+    const lowered = (node: Node): Node | undefined => {
+      const indices = applicationsIn(node).filter((application) => sequences.isIndex(application));
+      if (indices.length === 0) return undefined;
+      if (node.kind !== 'product') return withSubscript(indices[0], lower);
+      // The parenthesis of `α^2(t)` is a factor of its own.
+      const factors = node.factors.flatMap((factor) => {
+        const { operand } = factor;
+        const found = indices.find(({ head }) => operand.kind === 'power' && operand.base === head);
+        if (indices.some(({ content }) => operand.kind === 'group' && operand.operand === content)) return [];
+        return { ...factor, operand: found ? withSubscript(found, lower) : lower(operand) };
+      });
+      return factors.length === 1 ? factors[0].operand : { ...node, factors };
+    };
+    return (entry) => {
+      const changed = replacedIn(entry, lowered);
+      const hasLines = changed.field === 'method' || changed.field === 'where' || changed.field === 'assumes';
+      return changed !== entry && hasLines ? withTree(changed, changed.tree.map(asAssignment)) : changed;
+    };
+  },
+};
 
 const mayBeIndex = (content: Node): boolean =>
   allNodes(content).every((node) => node.kind !== 'derivative' && node.kind !== 'bars');
