@@ -96,48 +96,8 @@ export function offsetsUsed(name: string, symbol: string, nodes: readonly Node[]
     });
 }
 
-/** The counter is the t of `x_{t+1} = ...`, or of `x_t = x_{t-1} - ...`. */
-function inferCounter(statements: readonly StatementNode[]): string {
-  const targets = statements.flatMap((statement) =>
-    targetNodes(statement).flatMap((node) => {
-      const use = scriptsOf(node);
-      const scripts = use && !use.head.mark ? use.scripts.map(offsetOf) : [];
-      return scripts.flatMap((script) =>
-        script?.symbol ? { symbol: script.symbol, offset: script.offset, name: use!.head.name, statement } : [],
-      );
-    }),
-  );
-  const ahead = targets.filter(({ offset }) => offset > 0);
-  // The mark of x_i- does not make i a counter.
-  const uses = statements
-    .flatMap(operandNodes)
-    .flatMap((node) => allNodes(node).flatMap((part) => scriptsOf(part) ?? []));
-  const recursive = targets.filter(
-    ({ name, symbol, statement }) =>
-      offsetsUsed(name, symbol, operandNodes(statement)).some((offset) => offset < 0) ||
-      uses.some(
-        ({ head, scripts }) =>
-          head.name === name && scripts.map(offsetOf).some((script) => script?.symbol === symbol && script.offset < 0),
-      ),
-  );
-  const [first, ...others] = ahead.length > 0 ? ahead : recursive;
-  const other = others.find(({ symbol }) => symbol !== first.symbol);
-  if (other)
-    fail(
-      other.statement.span,
-      `this line counts by ${other.symbol}, but an earlier one by ${first.symbol}`,
-      'A second counter is not supported. An inner loop has no index, as in "m times: y = y - eta*∇f(y)".',
-    );
-  return first?.symbol ?? 'k';
-}
-
-/**
- * Reads the left sides of all statements.
- *
- * @param declared - The counter, if the user has named it.
- */
-export function readTargets(statements: readonly StatementNode[], declared?: string): Counting {
-  const counter = declared ?? inferCounter(statements);
+/** Reads the left sides of all statements. */
+export function readTargets(statements: readonly StatementNode[], counter: string): Counting {
   const nodes = statements.flatMap(targetNodes);
   const uses = nodes.map((node) => scriptsOf(node) ?? fail(node.span, 'only a variable can be given a value here'));
   // A numeral is an initial iteration only for a variable that has other values as well. Otherwise it is part of the

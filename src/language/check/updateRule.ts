@@ -28,6 +28,7 @@ import {
 } from '../ir/traverse.ts';
 import { allNodes, bareName, childNodes, type Node, type RuleNode, type StatementNode } from '../syntax/ast.ts';
 import { adding, fail, replacing, type Span, spanText } from '../syntax/source.ts';
+import { counterOf } from './counter.ts';
 import { checkDistribution } from './distributions.ts';
 import { ifDetermined, TypeInference } from './inference.ts';
 import { markIntegers } from './integers.ts';
@@ -95,7 +96,7 @@ export function checkUpdateRule({ statements, span }: RuleNode, setting: RuleSet
 }
 
 function checkLines(nodes: readonly StatementNode[], span: Span, setting: RuleSetting): CheckedRule {
-  const { counter } = readTargets(flattened(nodes), setting.notation?.counter);
+  const counter = setting.notation?.counter ?? counterOf(nodes);
   const explicit = explicitRule(nodes, {
     counter,
     iterate: setting.notation?.iterate,
@@ -112,7 +113,7 @@ function checkLines(nodes: readonly StatementNode[], span: Span, setting: RuleSe
     explicit.statements,
     first,
     new Terms(nodes, [], counter),
-    explicit.sampling ? { ...setting, hasNoise: true } : setting,
+    { ...setting, notation: { ...setting.notation, counter }, ...(explicit.sampling && { hasNoise: true }) },
     span,
   ).check();
 }
@@ -165,7 +166,7 @@ class RuleChecker {
     this.terms = terms;
     this.setting = setting;
     this.span = span;
-    const { counter, targets: written } = readTargets(flattened(nodes), setting.notation?.counter);
+    const { counter, targets: written } = readTargets(flattened(nodes), setting.notation!.counter!);
     const targets = [...written.values()];
     if (
       setting.numbers?.includes(counter) &&

@@ -9,7 +9,7 @@
 
 import { type BoundlabError, errorOf } from '../../common/errors.ts';
 import type { Rules, TheoremSpec } from './fields/theoremSpec.ts';
-import { claimSpecsOf } from './methodLines/trees.ts';
+import { claimSpecsOf } from './formulas/fieldTexts.ts';
 import { mapFormulas } from './suggest.ts';
 
 type Spec = TheoremSpec<Rules>;

@@ -30,13 +30,13 @@ it('shows them in the message, in the terminal and on the page, each with its co
     method: DESCENT.method,
     assumes: 'convex\nsmooth(M)',
     where: 'eta <= 1/(M',
-    claim: 'Gap <= 1',
+    claim: 'gap <= Dleta',
     quick: true,
   };
   const error = refusalOf({ where: [form.where], claim: form.claim });
   expect(error.message.split('\n')).toEqual([
     expect.stringContaining('1/(M'),
-    expect.stringMatching(/"Gap".*Try: .*gap/),
+    expect.stringMatching(/"Dleta".*Try: .*Delta/),
   ]);
   expect(formatError(error).match(/: error: /g)).toHaveLength(2);
   expect(formError(error, form)).toMatchObject({ field: 'where', otherErrors: [{ field: 'claim' }] });

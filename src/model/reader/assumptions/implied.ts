@@ -417,7 +417,7 @@ function expectAllComponents(last: Node, properties: readonly Property[], usage:
   // The sample of a worker is one of its m examples, and not one of the n workers.
   const size = explicit.isOfComponents ? isTraining && 'm' : count ? printed(count) : isTraining && 'n';
   const isNew = name && !isDeclared(name) && ![rule?.notation.counter, rule?.notation.horizon, 'd'].includes(name);
-  if (size ? size !== spanText(last.span) : !isNew)
+  if (size ? size !== (name ?? spanText(last.span)) : !isNew)
     fail(
       last.span,
       'a stochastic gradient must be drawn from all components',

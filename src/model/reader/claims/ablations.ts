@@ -146,8 +146,7 @@ function withEquations(
       problem: 'only other equations can replace indexed equations',
       advice: 'Write the changed method as text.',
     });
-  const { statement, system } = context.definition;
-  const written = statement.input;
+  const { input: written, system } = context.definition;
   const changed = { ...written, method, ...(parameters && { parameters: { ...written.parameters, ...parameters } }) };
   const definition = normalizedNames(complete(readStatement(changed, at), { systemFeature: system!.feature }), at);
   const ablated = checkClaims(checkHypotheses(declareNames(definition, at)));

@@ -7,7 +7,7 @@ import type { Suggestion } from '../../../common/edits.ts';
 import type { BoundlabError } from '../../../common/errors.ts';
 import { replacing, type Source, wholeSpan } from '../../../language/syntax/source.ts';
 import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
-import { sourcesOf } from '../methodLines/trees.ts';
+import { sourcesOf } from '../formulas/fieldTexts.ts';
 import { asNamedAssumption, asSetCurvature } from './namedForms.ts';
 import { asOneFunction } from './oneComponent.ts';
 import { asSchedule } from './schedules.ts';

@@ -30,7 +30,6 @@ import type { Provenance } from '../../definitions/standing.ts';
 import type { Computation } from '../../library/computations/computation.ts';
 import type { Shape } from '../../problems/oracles/matrixShapes.ts';
 import type { StatedAssumption } from '../hypotheses/constantRanges.ts';
-import type { Statement } from '../statement/statement.ts';
 import type { SystemSpec } from '../system/check.ts';
 import type { OwnAssumption } from './customAssumption.ts';
 import type { Default } from './defaults.ts';
@@ -434,14 +433,15 @@ export interface CompleteSpec extends Omit<HandbookSpec<Rules>, 'where' | 'metho
   readonly method?: Method | ConfiguredMethod | RuleNode;
   /** It is set in place of `method` if that is a system of indexed equations. */
   readonly system?: SystemSpec;
-  /** The theorem as it was written, with its standard symbols declared. */
-  readonly statement: Statement;
   /** The assumptions whose constants were read as the author's own symbols, but may be meant as usual. */
   readonly alternatives?: readonly AssumptionText[];
   /** Set if the points are matrices. */
   readonly shape?: Shape;
   readonly where?: DefinitionNodes;
   readonly parsedClaims: readonly ParsedClaim[];
+  /** The definition that it was completed from. */
+  readonly input: TheoremSpec<Rules>;
+  readonly parseCondition: (source: FormulaSource) => Node;
   /** Parses a further claim, such as a mutant, in the author's symbols. */
   readonly parseClaim: (source: FormulaSource) => ClaimNode;
   /** The syntax trees of the claims, and of all hypotheses that are no lines of the method. */

@@ -2,7 +2,7 @@
 
 import { isProjectionName, proximalFactors } from '../../../language/check/calls.ts';
 import { SAMPLE_ORACLE } from '../../../language/check/samples.ts';
-import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
+import { offsetOf } from '../../../language/check/targets.ts';
 import {
   allNodes,
   bareName,
@@ -73,37 +73,6 @@ export const callNode = (name: string, args: readonly Node[], span: Span): Node 
 /** Tests for the `z_{i<=n}` that `z_1, ..., z_n` stands for. */
 export const isListedFamily = (node: Node): boolean =>
   node.kind === 'name' && node.subscripts.some((script) => script.kind === 'binary' && script.operator === '<=');
-
-function isBefore(index: Node, other: Node): boolean {
-  const a = offsetOf(index);
-  const b = offsetOf(other);
-  return a?.symbol !== undefined && a.symbol === b?.symbol && a.offset < b.offset;
-}
-
-/**
- * Returns the indices along which some equations step: the k of `x_{k+1} = ...`, and the i of `w_i = w_{i-1} - ...`.
- */
-export function steppedSymbols(lines: readonly Relation[]): string[] {
-  const uses = nodesIn(lines).flatMap((node) => scriptsOf(node) ?? []);
-  const symbols = lines.flatMap(({ left }) => {
-    const { head, scripts = [] } = scriptsOf(left) ?? {};
-    const isStart = scripts.some((script) => offsetOf(script) && !offsetOf(script)!.symbol);
-    return scripts.flatMap((script) => {
-      const { symbol, offset = 0 } = offsetOf(script) ?? {};
-      // In y_{j,k+1} = y_{j-1,k}, the earlier j belongs to an earlier iteration, so there is no loop over j.
-      const isOfOtherStep = (other: Node): boolean => scripts.some((own) => own !== script && isBefore(other, own));
-      const isLagged = (): boolean =>
-        uses.some(
-          (use) =>
-            use.head.name === head!.name &&
-            use.scripts.some((other) => isBefore(other, script)) &&
-            !use.scripts.some(isOfOtherStep),
-        );
-      return symbol && (offset > 0 || (!isStart && isLagged())) ? symbol : [];
-    });
-  });
-  return [...new Set(symbols)];
-}
 
 /** Returns the first of some names that no node has. */
 export function unusedName(candidates: readonly string[], nodes: readonly Node[]): string {

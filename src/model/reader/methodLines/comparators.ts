@@ -43,10 +43,10 @@ interface Statement {
 }
 
 /** @throws {@link FormulaError} if a plain x could be the iterate as well as any point. */
-export function comparatorsOf(statement: Statement, declaredCounter?: string): Comparators {
+export function comparatorsOf(statement: Statement, counter: string): Comparators {
   const { method, where, definitions, claims, hasOwnProblem } = statement;
   const statements = flattened(method);
-  const { counter, targets } = readTargets(statements, declaredCounter);
+  const { targets } = readTargets(statements, counter);
   const variables = new Set([...targets.values()].map(({ name }) => name));
   const inMethod = new Set(statements.flatMap(symbolsOfStatement));
   const arbitrary = [

@@ -1,12 +1,13 @@
 /** Reads an initial value that the hypotheses only limit, as in `b_0 > 0`. It becomes the parameter bInitial. */
 
+import { steppedSymbols } from '../../../language/check/counter.ts';
 import { splitIndexSuffix } from '../../../language/check/references.ts';
 import { flattened, offsetOf, scriptsOf, targetNodes } from '../../../language/check/targets.ts';
 import type { UpdateRule } from '../../../language/ir/nodes.ts';
 import { allStatements, expressionsOf } from '../../../language/ir/traverse.ts';
 import { type Node, nameNode, replaceNodes, type StatementNode } from '../../../language/syntax/ast.ts';
 import { adding, fail, replacing, spanText } from '../../../language/syntax/source.ts';
-import { namesIn, nodesIn, pointsOfOracles, steppedSymbols, unusedName } from '../formulas/nodes.ts';
+import { namesIn, nodesIn, pointsOfOracles, unusedName } from '../formulas/nodes.ts';
 import {
   headOf,
   isEquation,
@@ -103,12 +104,10 @@ export function initialParametersOf(
 }
 
 /** Tests for `b+ = ...`, `b_{k+1} = ...` and `b_k = b_{k-1} + ...`. */
-export function isStep({ target, value, span }: Extract<StatementNode, { kind: 'assign' }>): boolean {
+export function isStep({ target, value }: Extract<StatementNode, { kind: 'assign' }>): boolean {
   const use = scriptsOf(target);
   if (use?.head.mark === '+') return use.scripts.length === 0;
-  return (
-    use?.scripts.length === 1 && steppedSymbols([{ kind: 'equation', left: target, right: value, span }]).length > 0
-  );
+  return use?.scripts.length === 1 && steppedSymbols([{ left: target, right: value }]).length > 0;
 }
 
 /** Rejects `b_3 >= 1` for some variables of a method. That b_3 would otherwise be a parameter of its own. */

@@ -2,6 +2,7 @@
 
 import { flattened, nodesOfStatement } from '../../../language/check/targets.ts';
 import { type Node, nameNode, replaceNodes, type StatementNode } from '../../../language/syntax/ast.ts';
+import { plainCharacter } from '../../../language/syntax/pasted.ts';
 import { fail, spanText } from '../../../language/syntax/source.ts';
 import type { Rules } from '../fields/theoremSpec.ts';
 
@@ -37,7 +38,7 @@ export function namePlaceholders(
       candidates.find((candidate) => !usedNames.has(candidate)) ??
       fail(node.span, 'the method has too many placeholders', "Name them, as in parameters: { a: '?' }.");
     usedNames.add(name);
-    unknowns[name] = spanText(node.span);
+    unknowns[name] = [...spanText(node.span)].map((character) => plainCharacter(character).text).join('');
     names.set(node, nameNode(name, node.span));
   }
   return {

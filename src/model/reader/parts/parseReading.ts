@@ -11,8 +11,8 @@ import { tokenize } from '../../../language/syntax/tokenStream.ts';
 import { tableOf } from '../../definitions/parameterRules.ts';
 import { splitQualifiers } from '../assumptions/qualifiers.ts';
 import type { AssumptionText, Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { claimNodes } from '../formulas/fieldTexts.ts';
 import { pointsOf } from '../methodLines/lemma.ts';
-import { claimNodes } from '../methodLines/trees.ts';
 
 /** The fields of a theorem that its reading determines. */
 export type ReadingFields = Pick<

@@ -23,7 +23,7 @@ import {
   parameterFormula,
 } from '../../definitions/method.ts';
 import { methodOfRule } from '../../simulation/define/defineMethod.ts';
-import { sourcesOf } from '../methodLines/trees.ts';
+import { sourcesOf } from '../formulas/fieldTexts.ts';
 import { checkScalar, familyNames, parsedDefinitions, type TheoremSubject } from '../subjects/subject.ts';
 import { namedSystemOf } from '../system/namedSystem.ts';
 import type { Run, RunSpec } from './run.ts';

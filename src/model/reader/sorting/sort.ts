@@ -6,6 +6,7 @@ import { explicitRule } from '../../../language/check/shorthands.ts';
 import { flattened, nodesOfStatement, symbolsOfStatement, targetNodes } from '../../../language/check/targets.ts';
 import { COUNT } from '../../../language/ir/build.ts';
 import type { UpdateRule } from '../../../language/ir/nodes.ts';
+import { isMatrixFunction } from '../../../language/ir/primitives.ts';
 import { allNodes, bareName, type Node, type StatementNode } from '../../../language/syntax/ast.ts';
 import { spanText } from '../../../language/syntax/source.ts';
 import { conditionAssumption } from '../../problems/assumption.ts';
@@ -18,6 +19,7 @@ import { withOracleRoles } from '../assumptions/oracleRoles.ts';
 import { extractAssumptions, type RecognizedFormula } from '../assumptions/writtenOut.ts';
 import type { Default } from '../fields/defaults.ts';
 import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { nodesIn } from '../formulas/nodes.ts';
 import { headOf, isRandomQuantity } from '../formulas/relations.ts';
 import { symbolsIn } from '../formulas/scalars.ts';
 import { impliedSum, inferCount, limitsOfSums } from '../methodLines/componentCount.ts';
@@ -25,9 +27,12 @@ import { type Lines, withLines } from '../methodLines/trees.ts';
 import type { Statement } from '../statement/statement.ts';
 import { type FieldName, familyNames, parsedDefinitions } from '../subjects/subject.ts';
 import type { SystemSpec } from '../system/check.ts';
+import { parseSystem } from '../system/parse.ts';
+import { builtInNames, checkedSystem, hasObjective, type ParsedSystem } from '../system/sorted.ts';
 import { Conditions } from './conditions.ts';
 import { Equations, type RelationSetting } from './equations.ts';
 import { constantsOf, type ParsedTheorem, parseTheorem, signedConstantsOf } from './parse.ts';
+import type { CheckedMethod, SortedHypotheses } from './stages.ts';
 
 export interface SortedTheorem {
   readonly statement: Statement;
@@ -52,88 +57,141 @@ export interface SortedTheorem {
   readonly problem: { readonly hasNoise: boolean; readonly isOnline: boolean };
 }
 
+/** How to read a text that could be read in several ways. */
+export interface ReadingOptions {
+  /** Whether to read `η = 1/√t` as the sequence η_t. */
+  readonly isVarying?: boolean;
+  /** If it is given, the method is read as a system, and this is the reason. */
+  readonly systemFeature?: string;
+}
+
 /**
- * @param isVarying - Whether to read `η = 1/√t` as the sequence η_t.
  * @param supplied - The symbols of the problem that the relations restrict.
- * @throws {@link FormulaError} if a formula cannot be parsed, or a hypothesis has no meaning.
+ * @throws {@link FormulaError} if a hypothesis has no meaning.
  */
 export function sortHypotheses(
   statement: Statement,
-  isVarying = false,
+  { isVarying = false, systemFeature }: ReadingOptions = {},
   supplied: readonly string[] = [],
 ): SortedTheorem {
   const { spec, at } = statement;
   const ofClaims = Object.values(spec.claims ?? {}).flatMap(({ assumes = [] }) => assumes);
-  const parsed = withOracleRoles(parseTheorem(statement), ofClaims);
-  const { roles, variables, subject } = parsed;
-  const isFunction = (name: string): boolean =>
-    ['f', 'l', roles.objective, roles.regularizer, ...parsed.functions].includes(name) ||
-    `${name}(u)` in parsed.definitions;
-  const { relations, assumptions, formulas, hasNoise, boundsVariance, boundsBias, boundsSet } = extractAssumptions(
+  const ofSystem = systemFeature ? parseSystem(statement, systemFeature, supplied) : undefined;
+  const parsed = ofSystem?.parsed ?? withOracleRoles(parseTheorem(statement), ofClaims);
+  const sorted = sortRelations(parsed, ofSystem, isVarying, supplied);
+  const { given, constants, equations, conditions, extracted } = sorted;
+
+  // Only the checked method shows which assumptions it implies.
+  const method = ofSystem ? checkedSystem(sorted, ofSystem) : checkedRule(sorted, at);
+  const { rule, system, lines, explicit, declared, problemWith } = method;
+  const assumptions =
+    parsed.subject === 'method'
+      ? withImplied(method.assumptions, {
+          ...extracted,
+          rule,
+          explicit,
+          formulas: [...parsed.claims, ...parsed.formulas],
+          ofClaims,
+          isDeclared: (name) => declared.includes(name),
+          isOnline: problemWith(given).isOnline,
+          span: lines.span,
+        })
+      : given;
+  return {
+    statement,
+    spec,
+    at,
     parsed,
-    isFunction,
-  );
-  const given = withInferredCount(withoutRepeats(inWrittenOrder(parsed.assumptions, formulas, parsed.cited)), parsed);
+    given,
+    assumptions,
+    formulas: extracted.formulas,
+    constants,
+    equations,
+    conditions,
+    lines,
+    rule,
+    system,
+    stated: method.stated,
+    problem: problemWith(assumptions),
+    defaults: parsed.defaults,
+  };
+}
+
+function sortRelations(
+  parsed: ParsedTheorem,
+  system: ParsedSystem | undefined,
+  isVarying: boolean,
+  supplied: readonly string[],
+): SortedHypotheses {
+  const { roles, variables, subject } = parsed;
+  const functions = [
+    'f',
+    roles.objective,
+    roles.regularizer,
+    ...(system?.form.objectives ?? ['l', ...parsed.functions]),
+  ];
+  const isFunction = (name: string): boolean => functions.includes(name) || `${name}(u)` in parsed.definitions;
+  const extracted = extractAssumptions(parsed, isFunction);
+  const relations = extracted.relations.filter((relation) => !system?.text.isLine(relation));
+  const written = withoutRepeats(inWrittenOrder(parsed.assumptions, extracted.formulas, parsed.cited));
+  const given = system ? written : withInferredCount(written, parsed);
   const properties = given.filter((assumption) => typeof assumption !== 'string');
   const named = Object.keys({ ...parsed.parameters, ...parsed.definitions });
-  const isUsed = (name: string): boolean =>
-    [...parsed.lines.nodes, ...parsed.claims, ...parsed.formulas].flatMap(symbolsIn).includes(name) ||
-    parsed.declared.includes(name);
+  const symbols = [...parsed.lines.nodes, ...parsed.claims, ...parsed.formulas, ...nodesIn(system ? relations : [])];
   const constants = new Constants(properties, {
     declared: named,
-    isUsed,
+    isUsed: (name) => symbols.flatMap(symbolsIn).includes(name) || parsed.declared.includes(name),
     time: [roles.counter, roles.horizon],
   });
   const known = [
     ...named,
-    ...symbolsOfShape(parsed.shape),
     ...constants.names,
-    ...given.flatMap((assumption) => (typeof assumption === 'string' ? constantsOf(assumption) : [])),
+    ...given.filter((assumption) => system || typeof assumption === 'string').flatMap(constantsOf),
+    ...(system ? [...parsed.declared, ...builtInNames(system, given)] : symbolsOfShape(parsed.shape)),
   ];
-  const qualified = parsed.named.flatMap(({ assumption, qualifiers }) => (qualifiers ? assumption : []));
+  const isDimension = (name: string): boolean => name === 'd' && !system && subject !== 'data';
   const setting: RelationSetting = {
     notation: subject === 'data' ? undefined : roles,
     variables,
     isVarying,
     counts: properties.filter(({ name }) => name === 'finite-sum').flatMap(constantsOf),
     isConstant: (name) =>
-      [...assumptions, ...qualified].flatMap(constantsOf).includes(name) ||
+      [...extracted.assumptions, ...qualifiedIn(parsed)].flatMap(constantsOf).includes(name) ||
       given.flatMap(signedConstantsOf).includes(name),
     claims: parsed.claims,
     usedByClaims: new Set(parsed.claims.flatMap((claim) => allNodes(claim)).flatMap((node) => headOf(node) ?? [])),
-    hasOptimum: subject === 'method',
+    hasOptimum: system ? hasObjective(system, given) : subject === 'method',
     isObjective: (terms) => isWholeObjective(terms, parsed, isFunction),
-    namesCounter: parsed.lines.statements.flatMap(symbolsOfStatement).includes(roles.counter),
+    namesCounter: Boolean(system) || parsed.lines.statements.flatMap(symbolsOfStatement).includes(roles.counter),
     hasSuperscripts: flattened(parsed.lines.statements)
       .flatMap(targetNodes)
       .some(({ kind }) => kind === 'power'),
-    usedByMethod: new Set(parsed.lines.nodes.flatMap((node) => headOf(node) ?? [])),
-    isKnown: (name) => known.includes(name) || supplied.includes(name) || (subject !== 'data' && name === 'd'),
-    isFunction,
+    // A system has taken the equations that its lines use already.
+    usedByMethod: new Set(system ? [] : parsed.lines.nodes.flatMap((node) => headOf(node) ?? [])),
+    isKnown: (name) => known.includes(name) || supplied.includes(name) || isDimension(name),
+    isFunction: (name) => isFunction(name) || (system !== undefined && isMatrixFunction(name)),
   };
   const equations = new Equations(relations, setting);
   const conditions = new Conditions(relations, equations, setting);
+  return { parsed, given, constants, equations, conditions, extracted, relations, known };
+}
+
+/** Returns the assumptions that words such as "on X" restrict. */
+const qualifiedIn = ({ named }: ParsedTheorem): (Property | string)[] =>
+  named.flatMap(({ assumption, qualifiers }) => (qualifiers ? assumption : []));
+
+/** There is no rule if the theorem is about data, a flow or the author's own function. */
+function checkedRule(
+  { parsed, given, known, equations, conditions, extracted }: SortedHypotheses,
+  at: FieldName,
+): CheckedMethod {
+  const { libraryMethod, notation, functions, points, roles, variables } = parsed;
   const lines = methodWith(equations.lines, parsed);
   equations.expectIndexedSequences(lines.nodes);
-  const isInexact = hasNoise || qualified.some(mentionsSample);
-  const problem = problemOf(given, { ...parsed, lines }, isInexact);
-  const sorted = {
-    statement,
-    spec,
-    at,
-    parsed,
-    given,
-    assumptions: given,
-    formulas,
-    constants,
-    equations,
-    conditions,
-    lines,
-    stated: statedFormulas(parsed, equations),
-    problem,
-    defaults: parsed.defaults,
-  };
-  if (subject !== 'method') return sorted;
+  const isInexact = extracted.hasNoise || qualifiedIn(parsed).some(mentionsSample);
+  const problemWith: CheckedMethod['problemWith'] = (all) => problemOf(all, { ...parsed, lines }, isInexact);
+  const method = { lines, assumptions: given, stated: statedFormulas(parsed, equations), problemWith };
+  if (parsed.subject !== 'method') return { ...method, explicit: { statements: [] }, declared: [] };
 
   const numbers = [
     ...known,
@@ -142,22 +200,13 @@ export function sortHypotheses(
     ...familyNames(parsedDefinitions(parsed.definitions, at)),
     ...conditions.symbols.keys(),
   ].filter((name) => name !== 'n');
-  const { libraryMethod, notation, functions, points } = parsed;
-  const rule = (libraryMethod ?? methodOfRule(lines, { notation, numbers, functions, points, ...problem })).checked;
-  const completed = withImplied(given, {
-    rule,
+  const problem = problemWith(given);
+  return {
+    ...method,
+    rule: (libraryMethod ?? methodOfRule(lines, { notation, numbers, functions, points, ...problem })).checked,
     explicit: explicitRule(lines.statements, { counter: roles.counter, numbers, ...problem }),
-    formulas: [...parsed.claims, ...parsed.formulas],
-    ofClaims,
-    isDeclared: (name) => [...numbers, ...symbolsOfShape(parsed.shape)].includes(name) || variables.has(name),
-    isOnline: problem.isOnline,
-    hasNoise,
-    boundsVariance,
-    boundsBias,
-    boundsSet,
-    span: lines.span,
-  });
-  return { ...sorted, rule, assumptions: completed, problem: problemOf(completed, { ...parsed, lines }, isInexact) };
+    declared: [...numbers, ...symbolsOfShape(parsed.shape), ...variables],
+  };
 }
 
 /** Adds `finite-sum(M)` for a sum of the f_i up to M. The built-in symbol n needs no assumption. */

@@ -17,11 +17,11 @@ import {
   parseQuantified,
   withoutQuantifiers,
 } from '../../../language/syntax/statements.ts';
+import { isFormula, isRestricted } from '../assumptions/isFormula.ts';
 import { splitQualifiers } from '../assumptions/qualifiers.ts';
-import { isFormula, isRestricted } from '../assumptions/splitAssumptions.ts';
 import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
+import { claimNodes, claimSpecsOf, definitionRelations, sourcesOf } from '../formulas/fieldTexts.ts';
 import { statementOf } from '../formulas/relations.ts';
-import { claimNodes, claimSpecsOf, definitionRelations, sourcesOf } from '../methodLines/trees.ts';
 import type { FieldName } from '../subjects/subject.ts';
 
 /** The syntax tree of each kind of text. */

@@ -50,9 +50,8 @@ import type { StatedAssumption } from '../hypotheses/constantRanges.ts';
 import { expectInitialNumbers } from '../methodLines/initialParameters.ts';
 import { stepSizesOf } from '../methodLines/stepSizes.ts';
 import { parseDefinitions, treesOf } from '../methodLines/trees.ts';
-import { methodWith, type SortedTheorem, sortHypotheses } from '../sorting/sort.ts';
+import { methodWith, type ReadingOptions, type SortedTheorem, sortHypotheses } from '../sorting/sort.ts';
 import type { Statement } from '../statement/statement.ts';
-import { sortSystem } from '../system/sort.ts';
 import { expectNoAmbiguity } from './ambiguities.ts';
 import { expectNormsOfShape } from './matrixNorms.ts';
 import { hasMeaning, isDefined, openParameters } from './openSymbols.ts';
@@ -71,25 +70,20 @@ const ANY_LOSSES: StatedAssumption = {
   isClassTooSmall: true,
 };
 
-/** How to read a text that could be read in several ways. */
-export interface ReadingOptions {
-  /** Whether to read `η = 1/√t` as the sequence η_t. */
-  readonly isVarying?: boolean;
-  /** If it is given, the method is read as a system, and this is the reason. */
-  readonly systemFeature?: string;
-}
-
-/** @throws {@link FormulaError} if a hypothesis has no meaning. */
-export function complete(
-  statement: Statement,
-  { isVarying = false, systemFeature }: ReadingOptions = {},
-): CompleteSpec {
+/**
+ * The `statement` of the result also has the declarations of the standard symbols.
+ *
+ * @throws {@link FormulaError} if a hypothesis has no meaning.
+ */
+export function complete(statement: Statement, options: ReadingOptions = {}): CompleteSpec & { statement: Statement } {
   // A computation in code has nothing to sort, unless its `where` is a list.
   if (statement.spec.computation && !Array.isArray(statement.spec.where)) {
     const { definitions, claims, parseClaim } = treesOf(statement);
     return {
       ...statement.spec,
       statement,
+      input: statement.input,
+      parseCondition: statement.parseCondition,
       method: undefined,
       where: definitions,
       parsedClaims: claims,
@@ -103,7 +97,7 @@ export function complete(
 
   // Sort the hypotheses into assumptions, definitions, lines of the method and conditions.
   const sort = (unsorted: Statement, supplied: readonly string[] = []): SortedTheorem =>
-    systemFeature ? sortSystem(unsorted, systemFeature, supplied) : sortHypotheses(unsorted, isVarying, supplied);
+    sortHypotheses(unsorted, options, supplied);
   const declared = withStandardSymbols(statement, sort);
   const sorted = withSuppliedSymbols(declared.sorted, sort);
   const { spec } = declared.sorted;
@@ -142,6 +136,8 @@ export function complete(
   return {
     ...spec,
     statement: declared.sorted.statement.with({ standardSymbols: false }),
+    input: declared.sorted.statement.input,
+    parseCondition: statement.parseCondition,
     alternatives: declared.alternatives,
     ...hypothesisFields(sorted),
     ...problem,

@@ -22,12 +22,12 @@ import { allNodes, bareName, type NameNode, type Node, nameNode } from '../../..
 import { adding, fail, replacing, spanText } from '../../../language/syntax/source.ts';
 import type { ConfiguredMethod } from '../../definitions/method.ts';
 import { partsOf } from '../assumptions/implied.ts';
+import { sourcesOf } from '../formulas/fieldTexts.ts';
 import { baseOf } from '../formulas/generatedNames.ts';
 import { namesIn, nodesIn } from '../formulas/nodes.ts';
 import type { Relation } from '../formulas/relations.ts';
 import { headOf, isEquation, sidesOf } from '../formulas/relations.ts';
 import { symbolOf, symbolsIn } from '../formulas/scalars.ts';
-import { sourcesOf } from '../methodLines/trees.ts';
 import { constantsOf } from '../sorting/parse.ts';
 import type { SortedTheorem } from '../sorting/sort.ts';
 import { linesIn, nodesOf } from '../statement/entries.ts';

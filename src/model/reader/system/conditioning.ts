@@ -6,6 +6,7 @@
 
 import { maxOf } from '../../../common/arrays.ts';
 import { FILTRATIONS } from '../../../language/check/claim.ts';
+import { steppedSymbols } from '../../../language/check/counter.ts';
 import { SAMPLE_ORACLE } from '../../../language/check/samples.ts';
 import { offsetOf } from '../../../language/check/targets.ts';
 import { distributionNamed, signatureOf } from '../../../language/ir/distributions.ts';
@@ -19,9 +20,9 @@ import {
   structureOf,
 } from '../../../language/syntax/ast.ts';
 import { fail, replacing, spanText } from '../../../language/syntax/source.ts';
-import { fixedIndex, indexNode, mapChildren, namesIn, nodesIn, steppedSymbols } from '../formulas/nodes.ts';
+import { claimNodes } from '../formulas/fieldTexts.ts';
+import { fixedIndex, indexNode, mapChildren, namesIn, nodesIn } from '../formulas/nodes.ts';
 import { sidesOf } from '../formulas/relations.ts';
-import { claimNodes } from '../methodLines/trees.ts';
 import { RANDOM_ORACLES } from './samples.ts';
 import { neededBy, sequencesOf } from './starts.ts';
 import { indexSymbol, type Line, type SystemText, targetOf } from './text.ts';

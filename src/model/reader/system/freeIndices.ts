@@ -6,9 +6,9 @@
 import { SAMPLE_ORACLE } from '../../../language/check/samples.ts';
 import { allNodes, bareName, childNodes, type Node, nameNode, structureOf } from '../../../language/syntax/ast.ts';
 import { fail } from '../../../language/syntax/source.ts';
+import { claimNodes } from '../formulas/fieldTexts.ts';
 import { nodesIn } from '../formulas/nodes.ts';
 import { isExpectation, numeral, sidesOf } from '../formulas/relations.ts';
-import { claimNodes } from '../methodLines/trees.ts';
 import { subjectsOf } from './indices.ts';
 import { type Entry, indexSymbol, type SystemText, targetOf } from './text.ts';
 

@@ -3,7 +3,6 @@
  * component.
  */
 
-import { proximalFactors } from '../../../language/check/calls.ts';
 import { isOptimalValue } from '../../../language/check/references.ts';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
 import { distributionNamed } from '../../../language/ir/distributions.ts';
@@ -177,19 +176,11 @@ export function findFunctions(
     );
   const all = [...nodes, ...nodesIn(assumed)];
   const gradients = all.flatMap((node) => (node.kind === 'derivative' && !isValue(node.callee.name) ? node : []));
-  const proximal = nodes
-    .flatMap((node) => (node.kind === 'call' ? proximalFactors(node) : []))
-    .flatMap(({ operand }) => bareName(operand) ?? [])
-    .filter((name) => !isValue(name));
   const optimal = nodes.flatMap((node) =>
     node.kind === 'name' && isOptimalValue(node) && !isValue(node.name) ? node.name : [],
   );
   const called = nodes.flatMap((node) => (node.kind === 'call' ? node.callee.name : []));
-  const regularizer =
-    given.regularizer ??
-    proximal.find(
-      (name) => name !== 'f' && !gradients.some(({ callee }) => callee.name === name) && !['A', 'B'].includes(name),
-    );
+  const { regularizer } = given;
   const isIndexed = ({ callee, args }: (typeof gradients)[number]): boolean =>
     callee.subscripts.length + args.length > 1;
   const ofComponents = [...new Set(gradients.filter(isIndexed).map(({ callee }) => callee.name))];

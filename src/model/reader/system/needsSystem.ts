@@ -5,6 +5,7 @@
 
 import { ownValue } from '../../../common/records.ts';
 import { INVERSE, isMatrixFunctionName } from '../../../language/check/calls.ts';
+import { steppedSymbols } from '../../../language/check/counter.ts';
 import { DEFAULT_NOTATION } from '../../../language/check/prelude.ts';
 import { GRADIENT_NAMES } from '../../../language/check/samples.ts';
 import { Start } from '../../../language/check/start.ts';
@@ -13,14 +14,14 @@ import { allNodes, bareName, COIN, childNodes, type Node, ungrouped } from '../.
 import { type Span, spanText } from '../../../language/syntax/source.ts';
 import { assumptions as library } from '../../library/assumptions.ts';
 import type { Property } from '../assumptions/assumptions.ts';
-import { formulasAmong } from '../assumptions/splitAssumptions.ts';
-import { isListedFamily, nodesIn, steppedSymbols } from '../formulas/nodes.ts';
+import { formulasAmong } from '../assumptions/isFormula.ts';
+import { claimNodes } from '../formulas/fieldTexts.ts';
+import { isListedFamily, nodesIn } from '../formulas/nodes.ts';
 import { headOf, isEquation, type Relation, sidesOf, statementOf } from '../formulas/relations.ts';
 import { isMatrixDeclaration } from '../methodLines/matrixShape.ts';
-import { claimNodes } from '../methodLines/trees.ts';
+import { findNumberRecursion, latestTerms, type SequenceTerm } from '../methodLines/numberSequences.ts';
 import type { Formulas, Statement } from '../statement/statement.ts';
 import { findClaimFeature } from './claimFeatures.ts';
-import { findNumberRecursion, latestTerms, type SequenceTerm } from './numberSequences.ts';
 
 /** The distributions of the vectors that an update rule can draw. */
 const VECTOR_DRAWS = ['normal', 'uniform', 'exponential', 'signs'];
@@ -47,8 +48,8 @@ const claimsOf = (formulas: Formulas): Node[] => formulas.of('claims').flatMap((
 type Written = Pick<Statement, 'spec' | 'written' | 'propertiesOf'>;
 
 /**
- * Returns the first part of a method that an update rule cannot have, with its text, or undefined for an update rule. The
- * result completes the sentence "The method has ...", as 'several indices, in "y_{j+1}^k"' does.
+ * Returns the first part of a method that an update rule cannot have, with its text, or undefined for an update rule.
+ * The result completes the sentence "The method has ...", as 'several indices, in "y_{j+1}^k"' does.
  */
 export function systemFeatureOf(statement: Written): string | undefined {
   const method = statement.written.methodRelations;

@@ -31,8 +31,6 @@ interface Range {
 export interface Loop {
   /** The ranges of the counter in the method. */
   readonly ofCounter: readonly StatementNode[];
-  /** The T of `t = 1, ..., T`. */
-  readonly horizon?: string;
   /** The ranges that were removed, and those of them that hold for all values of their index. */
   readonly ranges: readonly Entry[];
   readonly wholeRanges: readonly Entry[];
@@ -163,6 +161,9 @@ export function attachRanges(text: SystemText, counter: string): Loop {
     const upper = inclusiveLimit(range.last);
     return { ...node, binder: { ...node.binder, lower, upper } };
   });
+  for (const { last } of loops)
+    if (last && !offsetOf(last)?.symbol)
+      fail(last.span, 'the number of iterations must be a symbol', 'Write T, and state its value under `where`.');
   return {
     ofCounter: loops.flatMap((range): StatementNode[] => {
       const { span, isOfMethod } = range.entry;
@@ -170,7 +171,6 @@ export function attachRanges(text: SystemText, counter: string): Loop {
         ? [{ kind: 'range', target: nameNode(counter, span), first: numeral(firstOf(range), span), span }]
         : [];
     }),
-    horizon: loops.flatMap(horizonOf)[0],
     ranges: ranges.map(({ entry }) => entry),
     wholeRanges,
     expectCovered,
@@ -182,14 +182,6 @@ const keyOf = (...nodes: (Node | undefined)[]): string =>
 
 const firstOf = ({ first }: Range): number =>
   fixedIndex(first) ?? fail(first.span, 'the range of an index must start at a numeral', 'Write i = 1, ..., n.');
-
-function horizonOf({ last }: Range): string[] {
-  if (!last) return [];
-  const name = offsetOf(last)?.symbol;
-  return name
-    ? [name]
-    : fail(last.span, 'the number of iterations must be a symbol', 'Write T, and state its value under `where`.');
-}
 
 const ownIndices = (line: Entry): string[] => indicesOf(line).flatMap((script) => indexSymbol(script) ?? []);
 

@@ -18,8 +18,8 @@ import {
   numberedTerm,
   withInitialParameters,
 } from '../methodLines/initialParameters.ts';
+import { isRecursiveInequality, latestTerms, type SequenceTerm, sequenceTerm } from '../methodLines/numberSequences.ts';
 import { numbersWithin, type SidedLimit } from './arbitrary.ts';
-import { isRecursiveInequality, latestTerms, type SequenceTerm, sequenceTerm } from './numberSequences.ts';
 import { missingTerms, positionsOf, type Sequence, sequencesOf } from './starts.ts';
 import { type Entry, type Line, type SystemText, targetOf } from './text.ts';
 

@@ -59,8 +59,11 @@ it('reads a symbol with a built-in name like any other, or rejects it', () => {
   });
   const accepted = results.filter(({ actual }) => actual);
   const changed = accepted.filter(({ actual, expected }) => String(actual) !== String(expected));
-  // A limit under `where` restricts a symbol of the problem.
-  expect(changed.map(({ label }) => label)).toEqual(['mu', 'G', 'D', 'Delta', 'd'].map((name) => `interval: ${name}`));
+  // In a formula about all points, d and n are the sizes of the problem. A limit under `where` restricts its symbols.
+  expect(changed.map(({ label }) => label)).toEqual([
+    ...['other formula', 'formula under where', 'noise'].flatMap((kind) => [`${kind}: d`, `${kind}: n`]),
+    ...['mu', 'G', 'D', 'Delta', 'd'].map((name) => `interval: ${name}`),
+  ]);
   expect(accepted.length).toBeGreaterThan(0.85 * results.length);
 });
 

@@ -44,7 +44,7 @@ const CASES: Readonly<Record<string, readonly Case[]>> = {
       ['eta_1 = 1/L', 'eta_k = b_k', '0 < b_k <= 1/L'],
       'f(x_{T+1}) - f* <= L*|x_1 - x*|^2/4',
     ],
-    ['x_0 would be a new symbol', 'x_0 = 0; x_{k+1,i} = x_{k,i} - sign(∇_i f(x_k))', SMOOTH, [], '|x_k|_inf <= k'],
+    ['x_0 would be a new symbol', 'x_0 = 0; x_{k+1,i} = x_{k,i} - sign(∇_i f(x_k))/i', SMOOTH, [], '|x_k|_inf <= k'],
     [
       'W',
       'x_i+ = sum_j W_{i,j}*x_j - ∇f_i(x_i)/L',

@@ -74,8 +74,8 @@ describe('the iterates', () => {
   });
 
   it('of a rule for each coordinate use the whole previous point', () => {
-    const { values, start, gradient, L } = run({ method: 'x_{k+1,i} = x_{k,i} - ∇_i f(x_k)/L', claim });
-    const next = (x: readonly number[]): number[] => step(x, 1 / L, gradient(x));
+    const { values, start, gradient, L } = run({ method: 'x_{k+1,i} = x_{k,i} - ∇_i f(x_k)/(i*L)', claim });
+    const next = (x: readonly number[]): number[] => x.map((entry, i) => entry - gradient(x)[i] / ((i + 1) * L));
     expect(values[2]).toBeCloseTo(next(next(start))[0], 12);
   });
 

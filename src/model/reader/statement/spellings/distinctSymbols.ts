@@ -20,10 +20,10 @@ import {
   type StatementNode,
 } from '../../../../language/syntax/ast.ts';
 import { spanText } from '../../../../language/syntax/source.ts';
+import { isAsInPaper, VARIANT_LETTER } from '../../formulas/fieldTexts.ts';
 import { baseOf } from '../../formulas/generatedNames.ts';
 import { mapChildren, namesIn, nodesIn } from '../../formulas/nodes.ts';
 import { comparison, headOf, isEquation, isExpectation, type Relation, relationsIn } from '../../formulas/relations.ts';
-import { isAsInPaper, VARIANT_LETTER } from '../../methodLines/trees.ts';
 import { type Entry, entriesOf, linesIn, replacedIn } from '../entries.ts';
 import type { Spelling } from '../rewrite.ts';
 
@@ -123,7 +123,9 @@ function constantsAmong(inMethod: readonly Use[], inHypotheses: readonly Use[], 
 
 const named = (uses: readonly Use[], name: string): Use[] => uses.filter(({ node }) => node.name === name);
 
-/** A plain x_t or x* next to a bold x_t is a slip. A plain letter on its own, or with an equation of its own, is not. */
+/**
+ * A plain x_t or x* next to a bold x_t is a slip. A plain letter on its own, or with an equation of its own, is not.
+ */
 function isPlainToo(uses: readonly Use[], inDefinitions: readonly Use[]): boolean {
   const { bold = [], plain = [] } = Object.groupBy(uses, ({ node }) => node.font ?? 'plain');
   const areAssigned = [bold, plain].every((some) => some.some((use) => use.isTarget && inDefinitions.includes(use)));
@@ -153,7 +155,9 @@ function limitsOfOwnSequences(lines: readonly StatementNode[], relations: readon
     });
 }
 
-/** Returns the v of the hypothesis `E[v_t | x_t] = ∇f(x_t)`, or the G of `E[G(x, ξ)] = ∇f(x)`, if no line defines it. */
+/**
+ * Returns the v of the hypothesis `E[v_t | x_t] = ∇f(x_t)`, or the G of `E[G(x, ξ)] = ∇f(x)`, if no line defines it.
+ */
 function stochasticGradientName(entries: readonly Entry[]): string | undefined {
   const method = linesIn(entries, 'method');
   const equations = linesIn(entries, 'assumes', 'where')

@@ -5,13 +5,14 @@
 
 import { maxOf, minOf } from '../../../common/arrays.ts';
 import { isOracleName } from '../../../language/check/calls.ts';
+import { steppedSymbols } from '../../../language/check/counter.ts';
 import { GRADIENT_NAMES } from '../../../language/check/samples.ts';
 import { offsetOf, scriptsOf } from '../../../language/check/targets.ts';
 import { isScalarFunction } from '../../../language/ir/functions.ts';
 import { allNodes, bareName, childNodes, type NameNode, type Node } from '../../../language/syntax/ast.ts';
-import { namesIn, nodesIn, steppedSymbols } from '../formulas/nodes.ts';
+import { namesIn, nodesIn } from '../formulas/nodes.ts';
 import { headOf, isEquation, isRandomQuantity, linksOf, type Relation, sidesOf } from '../formulas/relations.ts';
-import { numberedTerm } from '../methodLines/initialParameters.ts';
+import { numberedTerm } from './initialParameters.ts';
 
 /** A term such as a_{k+1}. */
 export interface SequenceTerm {
