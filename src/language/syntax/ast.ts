@@ -260,12 +260,15 @@ export function replaceNodes<T>(tree: T, rule: (node: Node) => Node | undefined)
   if (typeof tree !== 'object' || tree === null) return tree;
   const replaced = 'kind' in tree && 'span' in tree ? rule(tree as unknown as Node) : undefined;
   if (replaced) return replaced as T;
+  if (Array.isArray(tree)) {
+    const items = tree.map((item) => replaceNodes(item, rule));
+    return items.every((item, i) => item === tree[i]) ? tree : (items as T);
+  }
   let copy: T | undefined;
   for (const field in tree) {
-    const value = field === 'span' ? tree[field] : replaceNodes(tree[field], rule);
-    if (value === tree[field]) continue;
-    copy ??= (Array.isArray(tree) ? [...tree] : { ...tree }) as T;
-    copy[field] = value;
+    const old = tree[field];
+    const value = field === 'span' || typeof old !== 'object' ? old : replaceNodes(old, rule);
+    if (value !== old) (copy ??= { ...tree })[field] = value;
   }
   return copy ?? tree;
 }

@@ -2,7 +2,7 @@
 
 import { floatField } from '../../../numerics/spaces/float64.ts';
 import type { Field } from '../../../numerics/spaces/space.ts';
-import type { FieldFunction, FloatFunction, Objective } from '../problem.ts';
+import type { FieldFunction, FloatFunction, Objective } from '../problemData.ts';
 
 /**
  * Builds any objective on R^dim from one implementation for all arithmetics, including float64. It is slower than the

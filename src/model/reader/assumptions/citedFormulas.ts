@@ -4,12 +4,14 @@
  * cites it by its text.
  */
 
+import type { Expr } from '../../../language/ir/nodes.ts';
 import { contains, isApply, isScalar } from '../../../language/ir/traverse.ts';
 import { isLatex } from '../../../language/syntax/lexer.ts';
 import type { Source, Span } from '../../../language/syntax/source.ts';
 import { conditionsOf } from '../../problems/assumption.ts';
 import { match } from '../../problems/conditions/matching.ts';
 import { pointsIn } from '../../problems/conditions/targets.ts';
+import { printed } from '../formulas/scalars.ts';
 import type { Property } from './assumptions.ts';
 import { inStandardSymbols } from './splitAssumptions.ts';
 
@@ -23,10 +25,21 @@ export function isCitable(source: Source): boolean {
   return !comparesMatrices && !contains(condition.holds, ({ op }) => op === 'statistic');
 }
 
+const sidesOf = (holds: Expr): string =>
+  String(
+    isApply(holds, '>=')
+      ? holds.args.map(printed).reverse()
+      : isApply(holds, '<=')
+        ? holds.args.map(printed)
+        : printed(holds),
+  );
+
 /** Returns the author's text for a formula in the standard symbols, if both have the same points and constants. */
 export function citedText(standard: string, source: Source, cited: CitedFormulas = new Map()): string {
   const written = cited.has(source.text) ? inStandardSymbols(source) : undefined;
   const [condition] = conditionsOf(standard, undefined, source.where);
+  // Most formulas differ at most in their direction, which needs no algebra.
+  if (written && sidesOf(written.holds) === sidesOf(condition.holds)) return source.text;
   const constants = written && match(written, condition);
   const isSame = constants?.every(
     (value, i) => value.op === 'variable' && value.variable.name === condition.constants[i].name,

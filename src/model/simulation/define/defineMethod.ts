@@ -1,6 +1,7 @@
 /** Defines optimization methods, by an update rule or in code. */
 
 import { lazyRecord } from '../../../common/lazy.ts';
+import { withoutUndefined } from '../../../common/records.ts';
 import {
   anyString,
   type Check,
@@ -90,14 +91,14 @@ export function method(definition: Method | UpdateRuleMethod): Tunable<MethodPar
 export function methodOfRule(rule: RuleNode, setting: RuleSetting): Method {
   // Many theorems have the same lines, and can share their compiled code.
   const used = new Set([...rule.statements.flatMap(symbolsOfStatement), COUNT.name]);
-  const relevant = {
-    ...setting,
-    numbers: setting.numbers?.filter((name) => used.has(name) || used.has(name.slice(0, -1))),
-  };
+  const numbers = setting.numbers?.filter((name) => used.has(name) || used.has(name.slice(0, -1)));
+  const relevant = { ...setting, numbers: numbers && [...new Set(numbers)].sort() };
+  const { definedFunctions = [], numbersCoordinates = false, point, ...others } = relevant;
   const key = JSON.stringify([
     rule.texts,
     rule.statements.map(structureOf),
-    { ...relevant, point: setting.point && sizesOf(setting.point).map(keyOf) },
+    [definedFunctions, numbersCoordinates, point && sizesOf(point).map(keyOf)],
+    Object.entries(withoutUndefined(others)).sort(),
   ]);
   const cached =
     untitled.get(key) ?? tunable(fromUpdateRule({ title: rule.texts.join(', '), steps: rule.texts }, relevant, rule));
