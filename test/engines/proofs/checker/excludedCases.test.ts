@@ -34,11 +34,14 @@ it.each<[string, string, object]>([
   ['mu = L', 'a hypothesis frees a number', { where: ['c ∈ ℝ', '(L - mu)*c <= 0'], claim: 'c*D^2 <= 0' }],
   ['mu > L', 'f can be constant', { assumes: PL, claim: 'mu <= L' }],
   ['mu = 0', 'the text admits it', { where: ['0 <= mu'], claim: 'D^2 <= (D^2 if mu > 0 else 0)' }],
-  ['mu <= 0', 'the text admits it', { where: ['-L <= mu'], claim: '0 <= mu*D^2' }],
   ['mu > L', 'a written proof assumes it away', { assumes: PL, claim: 'mu <= L', proof: { assuming: ['mu <= L'] } }],
   ['D = 0', 'a written proof assumes it away', { claim: '1 <= (1 if D > 0 else 0)', proof: { assuming: ['D > 0'] } }],
 ])('leaves %s open if %s', (open, _, fields) => {
   expect(outcomeOf(fields)).toMatchObject({ status: 'proved in part', why: `no case covers ${open}` });
+});
+
+it('does not take the sign of mu from its class if the text admits a negative one', () => {
+  expect(outcomeOf({ where: ['-L <= mu'], claim: '0 <= mu*D^2' })).toMatchObject({ status: 'not found' });
 });
 
 const STAYS = '|x - x0|^2 <= 0 when k = 1';

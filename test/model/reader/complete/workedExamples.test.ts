@@ -54,7 +54,7 @@ describe('parseTheorem', () => {
       subject: 'method',
       assumptions: [{ name: 'convex' }],
       variables: new Set(['w']),
-      roles: { iterate: 'x', counter: 't', objective: 'F', horizon: 'N', first: 1 },
+      roles: { iterate: 'w', counter: 't', objective: 'F', horizon: 'N', first: 1 },
       isFirstGuessed: false,
     });
     expect(parsed.relations.map(textOf)).toEqual(['|∇F(u) - ∇F(v)| <= L*|u - v|', '0 < eta', 'eta <= 1/L']);

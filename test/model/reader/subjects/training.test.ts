@@ -49,6 +49,17 @@ it.each([
   expect(() => withSample(line)).toThrow(problem);
 });
 
+it('reads the n that ends a range as the number of workers', () => {
+  const { notation, parameters } = theorem({
+    ...SGD,
+    assumes: ['smooth(L)@each', 'doubly-stochastic'],
+    method: 'x_i+ = sum_j W_ij*x_j - ∇f_i(x_i; ξ_i)/(r*L)',
+    where: ['r ∈ {1, ..., n}'],
+  });
+  expect(notation!.horizon).toBe('T');
+  expect(Object.keys(parameters)).not.toContain('n');
+});
+
 it('admits a written condition on each loss', () => {
   expect(theorem({ ...SGD, assumes: ['smooth(L)@each', 'f_i(x) <= C'] }).training).toBeDefined();
 });
@@ -60,14 +71,7 @@ it.each<[object, RegExp]>([
   [{ claim: 'E[genGap + gap] <= k/n' }, /excessRisk/],
   [{ claim: 'E[genGap + |x - x*|^3] <= k/n' }, /excessRisk/],
   [{ claim: 'E[genGap - stability] <= 0' }, /onAverageStability/],
-  [
-    {
-      assumes: ['smooth(L)@each', 'doubly-stochastic'],
-      method: 'x_i+ = sum_j W_ij*x_j - ∇f_i(x_i; ξ_i)/(r*L)',
-      where: ['r ∈ {1, ..., n}'],
-    },
-    /Assume finite-sum/,
-  ],
+  [{ method: 'x_{k+1} = x_k - g(x_k)/L, k = 0, ..., n', claim: 'E[genGap_n] <= 1' }, /Assume finite-sum/],
   [{ claim: 'E[testGap] <= k/n' }, /genGap/],
 ])('refuses %j', (changes, advice) => {
   expect(() => theorem({ ...SGD, ...changes })).toThrow(advice);
