@@ -55,8 +55,9 @@ export function findables(library: Library): (id: string) => Findable {
 /** The further theorems of a method's row are specialized, and rank like those of the supplement. */
 function bitsInSurvey(positions: readonly SurveyPosition[]): number {
   const cells = positions.filter((position) => 'method' in position);
-  // So is a bound for parameters that nobody uses, even if it leads a cell.
-  const leading = cells.filter(({ principal, restriction }) => principal && restriction !== 'no noise, big ε');
+  // A bound for parameters that nobody uses comes after those, even if it leads a cell.
+  if (cells.some(({ restriction }) => restriction === 'no noise, big ε')) return 2 * SUPPLEMENT_BITS;
+  const leading = cells.filter(({ principal }) => principal);
   if (leading.some(({ restriction, order }) => !restriction || order === 'can fail')) return -CELL_BITS;
   return cells.length > 0 && leading.length === 0 ? SUPPLEMENT_BITS : 0;
 }

@@ -77,7 +77,7 @@ const OTHERS: Readonly<Record<string, Asked>> = {
     ["Newton's method quadratic convergence", /^second-order\/newton-local-quadratic$/],
   ],
   'methods that an identity or a counterexample also names': [
-    ['Adam', /^adam\/(unbounded-gradients|pl-large-epsilon)$/],
+    ['Adam', /^adam\/unbounded-gradients$/],
     ['Muon', /^adaptive\/(lmo-stochastic-momentum|spectral-descent)$/],
     ['error feedback', /^compression\/ef-sgd-nonconvex$/],
     ['Shampoo', /^adaptive\/shampoo-regret$/],
