@@ -22,6 +22,10 @@ export function definitionRelations({ left, value }: { left: Node; value: Defini
     : [{ kind: 'equation', left, right: value.node, span: value.node.span }];
 }
 
+/** Tests for an entry of `parameters` such as `1..n` or `(0, 1]`. */
+export const isRange = (text: string): boolean =>
+  text.includes('..') || (/^\s*(\\left)?[([{]/.test(text) && text.includes(','));
+
 /** Next to θ, ϑ is another symbol. Authors mix the two forms of ε and φ without meaning that. */
 export const VARIANT_LETTER = /\\vartheta(?![a-z])|ϑ/;
 

@@ -92,3 +92,17 @@ it('reads the lines of workers in any order', () => {
   const json = { assumes: ['smooth(L)@each'], claim: 'f(x_{k+1}) <= f(x_k)' };
   expect(verdictWithoutSearch(theoremFromJson({ ...json, method: lines.toReversed() }))).toBe('holds');
 });
+
+it.each<[TheoremJson, string]>([
+  [
+    {
+      method: 'x_{k+1} = x_k - eta*∇f(x_k)',
+      assumes: ['f(y) <= f(x) + <∇f(x), y - x> + 1/2*sum_{i=1}^d L_i*(y_i - x_i)^2'],
+      parameters: { eta: '1/|L|_1' },
+    },
+    'eta = 1/LTotal',
+  ],
+  [{ method: 'x(t+1) = x(t) - eta*∇f(x(t))', parameters: { eta: '|x(0) - x*|/G' } }, 'eta = |x_0 - x*|/G'],
+])('reads a parameter in the notation of the statement: %j', (json, definition) => {
+  expect(read({ ...json, claim: 'gap <= Delta' })).toContain(definition);
+});
