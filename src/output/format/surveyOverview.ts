@@ -30,14 +30,14 @@ const TITLE = 'Upper bounds on f − f* (|∇f|² if non-convex) after T steps w
 const HEADINGS: Partial<Record<SurveySetting, string>> = {
   'strongly-convex': 'strongly convex',
   convex: 'convex',
-  pl: 'PL inequality',
+  pl: 'Polyak-Łojasiewicz (PL)',
   'non-convex': 'non-convex',
 };
 
 /** Each heading defines the words that first occur below it. */
 const SECTIONS = {
   exact: 'With exact gradients (linear: the error shrinks by a constant factor in each step)',
-  noisy: 'With stochastic gradients of N examples (floor: the error stalls at some level)',
+  noisy: 'With stochastic gradients of N examples (floor: the error stalls; no noise: full batches only)',
   workers: 'With stochastic gradients on n workers (iid: only if all have the same data)',
 };
 
@@ -54,7 +54,7 @@ const MARKS: Readonly<Record<CellResult, string>> = {
   FAIL: '✗',
 };
 
-const KEY = '✓ tests passed   ~ passed, but loose on our run   blank: no theorem here   Many bounds are ours.';
+const KEY = '✓ tests passed  ~ passed, but loose  can fail: on our example  blank: none  Many bounds are ours.';
 
 /** The restrictions that the overview spells otherwise. An empty text is for one that changes no conclusion. */
 const WORDS: Partial<Record<Restriction, string>> = {
@@ -63,6 +63,7 @@ const WORDS: Partial<Record<Restriction, string>> = {
   'strongly convex': 'if μ-strongly convex',
   distance: 'by instability',
   'any method': 'as for any method',
+  quadratics: 'quadratic f',
 };
 
 /** A bound on generalization explains its own letters. */
