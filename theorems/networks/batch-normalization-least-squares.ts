@@ -29,7 +29,7 @@ export default theorem({
     mu: 'its smallest eigenvalue',
     L: 'its largest eigenvalue',
     u: 'negative correlation of the inputs with the label',
-    w0: '$w_0$ initial weights',
+    w0: '$v$ initial weights',
     w: 'weights after t steps',
     rho: 'normalized loss',
     e: 'its optimality gap',

@@ -41,7 +41,7 @@ export default theorem({
     X: 'inputs',
     y: 'labels',
     m: 'width',
-    W0: '$W_0$ initial weights',
+    W0: '$A$ initial weights',
     u: 'direction of the output weights',
     v: 'output weights',
     gamma: 'smallest slope of the activation, whose largest is 1',
