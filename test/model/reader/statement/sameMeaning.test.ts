@@ -64,6 +64,11 @@ it.each<[string, TheoremJson, object]>([
     { horizon: 'N' },
   ]),
   [
+    'a sum over the components of a system',
+    { method: loop('∇f_{i_k}(y_{k,j})/L'), where: ['c = mean_{i=1}^m f_i^*'], claim: 'E[f(x_k)] >= c' },
+    { horizon: 'T' },
+  ],
+  [
     'a horizon that is a parameter',
     { method: loop('∇f(y_{k,j})/L'), parameters: { K: '1..20' }, claim: 'f(x_K) <= f(x_0)' },
     { horizon: 'K' },
@@ -106,3 +111,17 @@ it.each<[TheoremJson, string]>([
 ])('reads a parameter in the notation of the statement: %j', (json, definition) => {
   expect(read({ ...json, claim: 'gap <= Delta' })).toContain(definition);
 });
+
+it.each(['x_{k+1} = x_k - (∇f(x_k) + mu*(x_k - x_0))/(L + mu)', loop('(∇f(y_{k,j}) + mu*(y_{k,j} - x_k))/(L + mu)')])(
+  'takes the mu of a proximal term for a parameter in %s',
+  (method) => {
+    expect(read({ method, assumes: ['smooth(L)'], where: ['mu > 0'], claim: 'gap <= Delta' })).not.toContain('convex');
+  },
+);
+
+it.each(['x_{k+1} = x_k - ∇f(x_k)/L', loop('∇f(y_{k,j})/L')])(
+  'takes the last index of a random iterate for the horizon of %s',
+  (method) => {
+    expect(theoremFromJson({ method, where: ['s ~ 1..K'], claim: 'E[f(x_s)] <= f(x_0)' }).notation!.horizon).toBe('K');
+  },
+);
