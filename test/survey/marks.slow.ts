@@ -173,7 +173,7 @@ describe.each(selectedRows.filter(isMethodRow))('the row %s', (row) => {
     for (const [i, { setting, restriction }] of inOverview.entries())
       if (restriction && !CHANGES_NO_CONCLUSION.includes(restriction))
         expect(name.includes(' variant') ? name : printed[i], setting).toContain(
-          restriction === 'distance' ? 'instability' : restriction,
+          { distance: 'instability', quadratics: 'quadratic f' }[restriction as string] ?? restriction,
         );
   });
 
