@@ -186,6 +186,7 @@ def test_run_on_a_python_function(gd):
     [
         (lambda gd: bl.load_theorem("gd/pl-liner"), bl.DefinitionError, "gd/pl-linear"),
         (lambda gd: bl.theorem(method="x+ = x - (", claim="gap <= 1"), bl.DefinitionError, r"x\+ = x - \("),
+        (lambda gd: bl.theorem(method="x+ = x - (", claim="gap <= ("), bl.DefinitionError, r"method: .*\n.*claim: "),
         (lambda gd: bl.theorem(asumes=["convex"], claim="1 <= 2"), bl.DefinitionError, "assumes"),
         (lambda gd: bl.theorem(method=lambda x, g: x - g, claim="gap <= 1"), bl.DefinitionError, "bl.optimizer"),
         (lambda gd: gd.check(seed=math.nan), bl.DefinitionError, "seed"),

@@ -114,6 +114,12 @@ describe.skipIf(!browser)('check in the page', { timeout: 300_000 }, () => {
     expect(await textOf('#error-claim mark')).toMatch(/^sqr/);
   });
 
+  it('shows each independent error below its own field', async () => {
+    await enter({ ...DESCENT, where: 'c <= 1/(L', claim: 'gap <= Dleta' });
+    expect(await textOf('#error-claim mark')).toBe('Dleta');
+    expect(await textOf('#error-where .problem')).toContain('close the bracket');
+  });
+
   it("does not call a user's violated theorem tight, and reruns it", async () => {
     await page.goto(`${address}#/theorem/mine`);
     // The precomputed figure has the number 0.
