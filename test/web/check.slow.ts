@@ -116,7 +116,8 @@ describe.skipIf(!browser)('check in the page', { timeout: 300_000 }, () => {
 
   it('shows each independent error below its own field', async () => {
     await enter({ ...DESCENT, where: 'c <= 1/(L', claim: 'gap <= Dleta' });
-    expect(await textOf('#error-claim mark')).toBe('Dleta');
+    // The errors of the text before stay until the new ones arrive.
+    await page.locator('#error-claim mark', { hasText: 'Dleta' }).waitFor();
     expect(await textOf('#error-where .problem')).toContain('close the bracket');
   });
 
