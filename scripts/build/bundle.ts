@@ -34,8 +34,6 @@ const entries = {
   'cli/program': 'src/cli/program.ts',
   'cli/writeIndex': 'src/cli/writeIndex.ts',
   'cli/searchThread': 'src/cli/tasks/searchThread.ts',
-  // test/support/workLimit.ts reads this counter.
-  'cli/work': 'src/common/work.ts',
   'cli/worker': 'src/cli/tasks/worker.ts',
 };
 

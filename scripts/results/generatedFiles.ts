@@ -35,7 +35,7 @@ export function writeErrata(): void {
 export function writeReference(): void {
   runNode(['scripts/build/notices.ts']);
   writeCommittedPages('docs/reference');
-  runNode([VITEST, 'run', 'test/api/apiReport.slow.ts', 'test/survey/constants.test.ts', '--update'], {
+  runNode([VITEST, 'run', 'test/api/apiReport.slow.ts', 'test/survey/constants.slow.ts', '--update'], {
     BOUNDLAB_TARGETS: 'program',
   });
 }

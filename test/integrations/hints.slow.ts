@@ -15,8 +15,7 @@ const readsEta = withStep(({ eta }) => eta);
 const fixed = withStep(() => 0.1);
 
 const SMOOTH = ['convex', 'smooth(L)', 'minimizer'] as const;
-/** With this budget, a check ends before any search. */
-const NO_SEARCH = { budget: 1e-6, quick: true };
+const QUICK = { quick: true };
 
 /** Returns the message of an error in the arguments. It is empty if a matcher gets as far as passing or failing. */
 async function refusalOf(call: () => unknown): Promise<string> {
@@ -108,7 +107,7 @@ describe('toMeetBound', () => {
   const meet =
     (solver: Solver, bound: unknown, options: object = {}) =>
     () =>
-      expect(solver).toMeetBound(bound as string, { ...NO_SEARCH, steps: 1, ...options });
+      expect(solver).toMeetBound(bound as string, { ...QUICK, steps: 1, ...options });
   const setting = { assumes: SMOOTH, measure: 'gap' };
   const constant = ({ Delta }: Record<string, number>) => Delta;
   const withEta = ({ D, eta }: Record<string, number>) => D ** 2 / eta;
@@ -157,8 +156,8 @@ describe('toMeetBound', () => {
 });
 
 describe.each([
-  ['toHold', (given: unknown) => () => expect(given).toHold(NO_SEARCH)],
-  ['check', (given: unknown) => () => check(given as string, NO_SEARCH)],
+  ['toHold', (given: unknown) => () => expect(given).toHold(QUICK)],
+  ['check', (given: unknown) => () => check(given as string, QUICK)],
 ])('%s', (_, call) => {
   const withRule = (eta: string) =>
     theorem({ assumes: SMOOTH, method: 'x+ = x - eta*∇f(x)', parameters: { eta }, claim: 'gap <= Delta' });

@@ -12,6 +12,7 @@ import { IS_POSIX } from '../support/platform.ts';
  * BROKEN.
  */
 const STUB = `#!/bin/sh
+echo "$*" >&2
 case "$*" in
   *--outputFile.json=*) [ "$REPORT" ] && echo "$REPORT" | tee "$(echo "$*" | sed 's/.*=//')" | grep -c '"numFailedTests":0' ;;
   *) [ "$3" != "$BROKEN" ] ;;
@@ -23,7 +24,7 @@ function report(numPassedTests: number, numFailedTests: number, test = {}): stri
   return JSON.stringify({ numPassedTests, numFailedTests, testResults: [file] });
 }
 
-function runWithStubs(stage: string, REPORT: string, BROKEN = 'none') {
+function runWithStubs(stage: string, REPORT: string, BROKEN = 'none', SHARD = '') {
   const folder = emptyFolder();
   for (const name of ['bin', '.ci', 'scripts/test']) mkdirSync(join(folder, name), { recursive: true });
   for (const name of ['.ci/run', 'scripts/test/summarize.ts']) writeText(folder, name, read(name));
@@ -31,13 +32,13 @@ function runWithStubs(stage: string, REPORT: string, BROKEN = 'none') {
     writeText(folder, name, STUB);
     chmodSync(join(folder, name), 0o755);
   }
-  const env = { PATH: `${join(folder, 'bin')}:${process.env.PATH}`, REPORT, BROKEN };
-  const { status, stdout } = spawnSync('bash', ['.ci/run', ...stage.split(' ')], {
+  const env = { PATH: `${join(folder, 'bin')}:${process.env.PATH}`, REPORT, BROKEN, SHARD };
+  const { status, stdout, stderr } = spawnSync('bash', ['.ci/run', ...stage.split(' ').filter(Boolean)], {
     cwd: folder,
     env,
     encoding: 'utf8',
   });
-  return { status, stdout, summary: stdout.trimEnd().split('\n').at(-1) };
+  return { status, stdout, stderr, summary: stdout.trimEnd().split('\n').at(-1) };
 }
 
 describe.runIf(IS_POSIX)('.ci/run', () => {
@@ -60,11 +61,15 @@ describe.runIf(IS_POSIX)('.ci/run', () => {
     expect(runWithStubs('release long', report(1, 1)).stdout).toMatch(/Repeat it: SEED=\d{8} \.ci\/run release long\n/);
   });
 
-  it.each([
-    [1, '1 passed, 0 failed'],
-    [10_000, '1 passed, 1 failed'],
-  ])('limits the sum of the slow tests: %i s of work', (work, summary) => {
-    expect(runWithStubs('slow', report(1, 0, { meta: { work } }))).toMatchObject({ summary });
+  it('prints the processor time of each file', () => {
+    const { stderr } = runWithStubs('test', report(1, 0, { meta: { processorSeconds: 12.5 } }));
+    expect(stderr).toMatch(/12\.5 s .* test\/a\.test\.ts\n/);
+  });
+
+  it('splits the gate into the shards of its slow step and all other steps', () => {
+    const steps = (stage: string): string[] => runWithStubs(stage, report(1, 0)).stdout.match(/(?<=^== )\w+$/gm)!;
+    expect([...steps('except-slow'), 'slow']).toEqual(steps(''));
+    expect(runWithStubs('slow', report(1, 0), 'none', '2/3').stderr).toContain('--project slow* --shard 2/3');
   });
 
   it('names the skipped tests in its summary', () => {
