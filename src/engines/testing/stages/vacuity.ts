@@ -20,7 +20,7 @@ import { decreasesWithSteps } from '../audit/decreasingBound.ts';
 import { DIRECT_COMPARISON } from '../audit/expectedFailure.ts';
 import { attemptFarOut } from '../proposals/attempt.ts';
 import { estimateRatios } from '../sampling/sampled.ts';
-import { hasSuspect } from './longRunStage.ts';
+import { hasSuspect } from './searches.ts';
 
 /** The two deliberately broken variants (mutants) of a method: one does not move, and one reverses each step. */
 export const MUTANTS: Readonly<Record<'still' | 'uphill', (step: Step, context: MethodContext) => Step>> = {

@@ -1,6 +1,6 @@
 /** Definitions that droppedTerms.slow.ts and droppedTerms.robust.ts share. */
 import { listPositions } from '../../../../src/api/survey/rows.ts';
-import { hasSuspect } from '../../../../src/engines/testing/stages/longRunStage.ts';
+import { hasSuspect } from '../../../../src/engines/testing/stages/searches.ts';
 import type { Expr } from '../../../../src/language/ir/nodes.ts';
 import {
   allStatements,
