@@ -1,4 +1,4 @@
-/** Reads the arguments of `agreement` and `weak-classes`, which select sets, kinds of claims and single claims. */
+/** Reads the arguments of a benchmark that select sets, kinds of claims and single claims. */
 
 /** Returns the sets and kinds that the words name, and a test for a claim's name. Naming none selects all. */
 export function selection<Name extends string, const Kind extends string>(
