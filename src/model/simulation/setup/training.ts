@@ -289,7 +289,11 @@ function empiricalProblem(
     part: (of) => partOfProblem(problem, of),
     objective: {
       value: (x) => meanValue(n * m, (j) => j, x),
-      gradient: (x, out) => meanGradient(n * m, (j) => j, x, out),
+      gradient(x, out) {
+        meanGradient(n * m, (j) => j, x, out);
+        // The gradient of one example may only refer to its row of the data. A full gradient must write its entries.
+        if (n * m === 1) space.scale(out, A.of(1));
+      },
     },
     components: {
       count: n,

@@ -5,6 +5,7 @@ import { on } from '../../../../src/model/definitions/caseSpec.ts';
 import { enumeratePaths } from '../../../../src/model/simulation/enumerate.ts';
 import { prepare } from '../../../../src/model/simulation/run/prepareRuns.ts';
 import { resolveDeclaredCase } from '../../../../src/model/simulation/setup/declaredCase.ts';
+import { seededStreams } from '../../../../src/numerics/random.ts';
 import { stated } from '../../../support/stated.ts';
 
 const FREQUENCIES = [0.7, -1.9, 1.2];
@@ -70,4 +71,17 @@ it.each([
     ({ outcomes }) => (sampledTotal += value ** power / outcomes),
   );
   expect(sampledTotal).toBeCloseTo(expected, 13);
+});
+
+it('moves with the full gradient of one row of data, which is stored as a multiple of that row', () => {
+  const distance = (method: string): number => {
+    const underTest = stated({ assumes: ['convex@each', 'smooth(L)@each'], method, claim: 'argStability <= 1' });
+    const data = { dataset: 'wages', samples: 150, start: [0.4, 2, -2], startFraction: 0.05 };
+    const instance = { objective: { scenario: 'data/logistic-regression', instance: data } };
+    const testCase = { instance, parameters: { T: 2, n: 1, replacedPosition: 1 } };
+    return Number(prepare(underTest, testCase, 'float64').run(seededStreams(1)).rows.at(-1)!.argStability);
+  };
+  const ofComponents = distance('x+ = x - mean_i ∇f_i(x)/L');
+  expect(ofComponents).toBeGreaterThan(0);
+  expect(distance('x+ = x - ∇f(x)/L')).toBeCloseTo(ofComponents, 13);
 });
