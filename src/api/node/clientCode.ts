@@ -8,10 +8,13 @@ import type { Iterates, Solver } from '../../engines/solvers/solver.ts';
 export function remoteSolver(solve: (...args: unknown[]) => Iterates, stopsAt?: number, title = ''): Solver {
   if (typeof solve !== 'function') return solve;
   const solver: Solver = (gradient, start, steps, problem) => {
-    const { value, prox, hessianProduct, schedule } = problem;
+    const { value, prox, hessianProduct, schedule, componentGradient, componentSample, random } = problem;
     const symbol = (name: string) => problem[name] ?? Object.keys(problem);
     const shape = 'shapes' in problem && problem.shapes.length === 1 ? problem.shapes[0] : null;
-    return solve(gradient, start, steps, shape, symbol, value, prox, hessianProduct, schedule);
+    // A short call has its vector first. The client draws its random numbers itself, from one seed.
+    const ofComponents = [componentGradient, componentSample].map((oracle) => (x: number[], i: number) => oracle(i, x));
+    const seed = (): number => random.index(2 ** 32);
+    return solve(gradient, start, steps, shape, symbol, value, prox, hessianProduct, schedule, ...ofComponents, seed);
   };
   // A report would name the solver after this variable.
   return Object.defineProperties(solver, { name: { value: title }, stopsAt: { value: stopsAt } });

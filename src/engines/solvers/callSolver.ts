@@ -3,7 +3,7 @@
 import { BoundlabError, DefinitionError, formatValue } from '../../common/errors.ts';
 import { formatCount, formatNumber, formatValues } from '../../common/layout.ts';
 import { MATRIX_PROBLEMS } from '../../model/problems/oracles/matrixShapes.ts';
-import type { Iterates, Solver, SolverProblem } from './solver.ts';
+import type { CallOracles, Iterates, Solver, SolverProblem } from './solver.ts';
 
 /**
  * The calls of the oracles that a solver may make before its next iterate. One that returns its iterates at the end
@@ -11,7 +11,13 @@ import type { Iterates, Solver, SolverProblem } from './solver.ts';
  */
 const MAX_CALLS = { first: 2e5, perStep: 2500 };
 
-const ORACLES: readonly (string | symbol)[] = ['value', 'prox', 'hessianProduct'];
+const ORACLES: readonly (string | symbol)[] = [
+  'value',
+  'prox',
+  'hessianProduct',
+  'componentGradient',
+  'componentSample',
+];
 
 /** The number of coordinates of a point that an error message lists. */
 const LISTED = 6;
@@ -30,7 +36,7 @@ class EndlessSolverError extends BoundlabError {}
  */
 export function callSolver(
   solver: Solver,
-  gradient: Parameters<Solver>[0],
+  { gradient, ...draws }: CallOracles,
   start: number[],
   steps: number,
   symbols: object,
@@ -47,14 +53,15 @@ export function callSolver(
         where: 'solver',
         problem:
           `it has called its oracles ${formatCount(limit)} times without an iterate, on ${describe()}, ` +
-          `with x_0 = ${formatPoint(initial)} and steps = ${steps}. The last call was at ${formatPoint(args[0])}`,
+          `with x_0 = ${formatPoint(initial)} and steps = ${steps}. The last call was at ${formatPoint(args[Number(typeof args[0] === 'number')])}`,
         advice: 'Limit its inner loops. At a minimizer, for example, a line search finds no decrease.',
       });
     };
   let lacksShapes = false;
   function get(target: object, name: string | symbol): unknown {
     lacksShapes ||= name === 'shapes' && !(name in target);
-    return ORACLES.includes(name) && name in target ? counted(Reflect.get(target, name)) : Reflect.get(target, name);
+    const owner = Object.hasOwn(draws, name) ? draws : target;
+    return ORACLES.includes(name) && name in owner ? counted(Reflect.get(owner, name)) : Reflect.get(owner, name);
   }
   /** A solver may have a default for the shapes, so only its failure shows that it needs them. */
   function explained<T>(action: () => T): T {

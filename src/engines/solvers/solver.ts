@@ -2,6 +2,7 @@
 
 import type { SymbolsIn } from '../../language/check/knownNames.ts';
 import type { AssumptionText } from '../../model/reader/fields/theoremSpec.ts';
+import type { Stream } from '../../numerics/random.ts';
 import type { Oracles } from './plainOracles.ts';
 
 type Values = Readonly<Record<string, number>>;
@@ -9,7 +10,20 @@ type Values = Readonly<Record<string, number>>;
 /** The last iterate, or all iterates x_1, x_2, ... as a list or from a generator. They may start with x_0. */
 export type Iterates = ArrayLike<number> | Iterable<ArrayLike<number>>;
 
-export interface SolverFunctions extends Pick<Oracles, 'value' | 'prox' | 'hessianProduct'> {
+/** The oracles whose answers may be random. Each call of a solver has its own, so that a run can be repeated. */
+export interface SolverDraws {
+  /** Seeded random numbers. Any other source, such as `Math.random`, is refused. */
+  readonly random: Pick<Stream, 'index' | 'sign' | 'uniform' | 'normal'>;
+  /** ∇f_i(x) for the component i of a finite sum, which is counted from 0. */
+  componentGradient(i: number, x: ArrayLike<number>): number[];
+  /** ∇f_i(x; ξ) with a new sample, as a worker gets it. The assumptions on the noise are then about f_i. */
+  componentSample(i: number, x: ArrayLike<number>): number[];
+}
+
+/** The first argument of a solver, and the part of its fourth that belongs to one call. */
+export type CallOracles = SolverDraws & Pick<Oracles, 'gradient'>;
+
+export interface SolverFunctions extends SolverDraws, Pick<Oracles, 'value' | 'prox' | 'hessianProduct'> {
   /** Returns a parameter of the method that may change with the iteration, in the step from x_k to x_{k+1}. */
   schedule(name: string, k: number): number;
   /**

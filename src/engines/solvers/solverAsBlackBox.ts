@@ -11,6 +11,9 @@ function refuse(name: string): never {
   throw new UnsupportedError(`the solver uses ${name}, which a worst case leaves open`);
 }
 
+const draw = (): never => refuse('random numbers');
+const NO_DRAWS = { index: draw, sign: draw, uniform: draw, normal: draw };
+
 /** @param supplied - The names that a simulation supplies. The solver must not fall back on a default for them. */
 export function solverAsBlackBox(
   solver: Solver,
@@ -25,9 +28,10 @@ export function solverAsBlackBox(
     solver(gradient, x, steps, new Proxy(problem, { get }) as never);
   return (start, { gradient, ...oracles }) => {
     const run = bindSolver(guarded, start, scope.T, { ...known, ...oracles }, 'random gradients');
-    return run((x) => {
+    const counted: typeof gradient = (x) => {
       countWork(WORK_PER_CALL);
       return gradient(x);
-    });
+    };
+    return run(counted, NO_DRAWS);
   };
 }

@@ -4,6 +4,7 @@ import { DefinitionError } from '../../common/errors.ts';
 import { formatCount, plural } from '../../common/layout.ts';
 import { withoutCounting } from '../../common/work.ts';
 import { FLOAT32_SPACING } from '../../model/simulation/tolerances.ts';
+import { stream } from '../../numerics/random.ts';
 import { callSolver, isLazy } from './callSolver.ts';
 import { iterateSpacing } from './iterateRounding.ts';
 import type { Solver } from './solver.ts';
@@ -53,7 +54,9 @@ export function runTrial(solver: Solver, symbols: object, dimension: number, ste
     return gradientAt(x).map((entry) => factor * entry);
   }
   const given = [...start];
-  const returned = callSolver(solver, gradient, given, steps, symbols);
+  const ofComponent = (_: number, x: ArrayLike<number>): number[] => gradient(x);
+  const oracles = { gradient, random: stream('trial'), componentGradient: ofComponent, componentSample: ofComponent };
+  const returned = callSolver(solver, oracles, given, steps, symbols);
   const points = copyIterates(returned, dimension, steps);
   const isStart = (x: readonly number[]) => areEqual(x.map(Math.fround), start.map(Math.fround));
   if (points.length > steps && !isLazy(returned) && !isStart(points[0]) && Object(returned)[0] !== given)
@@ -103,7 +106,7 @@ export const rejectLackingLast = (): never =>
 
 /**
  * @param known - The constants and parameters of a test case.
- * @throws {@link DefinitionError} if the solver has randomness or a state of its own. A counterexample would then be
+ * @throws {@link DefinitionError} if the solver has a state, or random numbers that it was not given. A counterexample would then be
  *   taken for a rounding error, and an exact expectation would miss that randomness.
  */
 export function findForm(solver: Solver, known: object, dimension: number): SolverForm {
@@ -115,7 +118,7 @@ export function findForm(solver: Solver, known: object, dimension: number): Solv
     throw new DefinitionError({
       where: 'solver',
       problem: 'it returned different iterates for the same gradients',
-      advice: 'Reset its state at the start of each run, and take all randomness from the gradient that it receives.',
+      advice: 'Reset its state at the start of each run, and draw random numbers from `random` in its fourth argument.',
     });
   expectEveryIterate(trial);
   const short = trial(3);

@@ -6,15 +6,15 @@
  *     returns a list   solver(3)[0]          [1]                   [2]
  *     returns x_T      solver(3), solver(1)  solver(2)             the result of solver(3)
  *
- * The shorter runs get the noise of the first one. Together they take quadratic time, so a test avoids them. If the
- * solver asks for the gradient at its iterates, as most do, it reads them there. Otherwise it compares only some.
+ * The shorter runs get the random numbers of the first. Together they take quadratic time, so a test avoids them. If
+ * the solver asks for the gradient at its iterates, as most do, it reads them there. Otherwise it compares only some.
  * An excess is always confirmed with the point that the solver returns.
  */
 
 import { UnsupportedError } from '../../common/errors.ts';
 import type { MethodContext } from '../../model/definitions/methodContext.ts';
 import { expectDimension } from '../reproduce/problem/penalty.ts';
-import type { Iterates } from './solver.ts';
+import type { CallOracles, Iterates } from './solver.ts';
 import type { SolverForm } from './solverForm.ts';
 import type { SolverOracles } from './solverOracles.ts';
 import { areEqual, copyIterates, entriesOf, padIterates } from './userSolver.ts';
@@ -34,7 +34,7 @@ export interface SolverCall extends Pick<NonNullable<MethodContext['concrete']>,
   readonly oracles: SolverOracles;
   readonly start: Point;
   readonly horizon: number;
-  solve(gradient: (x: ArrayLike<number>) => number[], steps: number): Iterates;
+  solve(oracles: CallOracles, steps: number): Iterates;
 }
 
 export const iterateSource = (call: SolverCall): IterateSource =>
@@ -44,7 +44,7 @@ function fromGenerator({ form, oracles, start, horizon, solve }: SolverCall): It
   let iterator: Iterator<ArrayLike<number>>;
   let latest = start;
   function pull(k: number): Point {
-    if (k === 1) iterator = (solve(oracles.gradient(), horizon) as Iterable<ArrayLike<number>>)[Symbol.iterator]();
+    if (k === 1) iterator = (solve(oracles.ofCall(), horizon) as Iterable<ArrayLike<number>>)[Symbol.iterator]();
     if (k === 1 && form.hasStart) iterator.next();
     const { done, value } = iterator.next();
     if (!done) latest = entriesOf(expectDimension(value, start.length, 'iterate'));
@@ -78,8 +78,8 @@ function fromRuns(call: SolverCall): IterateSource {
   const longest = { steps: 0, gradients: 0, iterates: [] as Point[], queries: [] as Point[], lastQuery: start };
   const shorter = { latest: 0, total: 0 };
 
-  function iteratesOf(gradient: (x: ArrayLike<number>) => number[], steps: number): Point[] {
-    const returned = oracles.guarded(() => call.solve(gradient, steps));
+  function iteratesOf(ofCall: CallOracles, steps: number): Point[] {
+    const returned = oracles.guarded(() => call.solve(ofCall, steps));
     const points = copyIterates(returned, start.length, steps);
     if (isLastOnly) return [points.at(-1) ?? start];
     return padIterates(points.slice(Number(form.hasStart && points.length > 1)), start, steps);
@@ -88,14 +88,15 @@ function fromRuns(call: SolverCall): IterateSource {
   function lengthen(): void {
     const steps = isLong ? Math.min(horizon, Math.max(LONG_RUN.first, 2 * longest.steps)) : horizon;
     const keepsQueries = isLastOnly && form.queriesIterates && steps * start.length <= MAX_ENTRIES;
-    const gradient = oracles.gradient({ repeats });
+    const ofCall = oracles.ofCall({ repeats });
     const queries: Point[] = [];
     longest.gradients = 0;
-    longest.iterates = iteratesOf((x) => {
+    function gradient(x: ArrayLike<number>): number[] {
       longest.gradients++;
       if (keepsQueries) queries.push(entriesOf(x));
-      return gradient(x);
-    }, steps);
+      return ofCall.gradient(x);
+    }
+    longest.iterates = iteratesOf({ ...ofCall, gradient }, steps);
     longest.steps = steps;
     longest.lastQuery = oracles.lastQuery;
     // An early stop or a line search changes their number.
@@ -117,7 +118,7 @@ function fromRuns(call: SolverCall): IterateSource {
     shorter.latest = k;
     shorter.total += k;
     if (shorter.total > REPEATED.most) refuse('it would have to be run too often');
-    const [point] = iteratesOf(oracles.gradient({ repeats, isCharged: false }), k);
+    const [point] = iteratesOf(oracles.ofCall({ repeats, isCharged: false }), k);
     if (!areEqual(longest.queries[k] ?? [], point)) longest.queries = [];
     return point;
   }

@@ -1,14 +1,21 @@
 /** The arguments of the user's solver, and the validation of its results. */
 
-import { DefinitionError, type ErrorFacts, formatValue, InstanceError } from '../../common/errors.ts';
+import {
+  DefinitionError,
+  type ErrorFacts,
+  formatValue,
+  InstanceError,
+  unsupportedOperation,
+} from '../../common/errors.ts';
 import { ownValue } from '../../common/records.ts';
 import { shownShapes } from '../../model/problems/oracles/matrixShapes.ts';
 import type { Problem } from '../../model/problems/problem.ts';
+import { stream } from '../../numerics/random.ts';
 import { unlessRejected } from '../reproduce/experiment/experiment.ts';
 import { expectDimension } from '../reproduce/problem/penalty.ts';
 import { callSolver, isLazy } from './callSolver.ts';
 import type { Oracles } from './plainOracles.ts';
-import type { Iterates, Solver, SolverFunctions } from './solver.ts';
+import type { Iterates, Solver, SolverDraws, SolverFunctions } from './solver.ts';
 
 /** The default of `stopsAt`, as in SciPy. */
 const STOPS_AT = 1e-5;
@@ -33,11 +40,13 @@ export function stoppingLimit(solver: Solver): number {
 export const isSolver = (value: unknown): value is Solver => typeof value === 'function' && !('init' in value);
 
 /** One run, which returns x_1, ..., x_T or only x_T. */
-export type SolverRun = (gradient: Oracles['gradient']) => number[][];
+export type SolverRun = (gradient: Oracles['gradient'], random?: SolverDraws['random']) => number[][];
+
+const lackingComponent = unsupportedOperation('the solver asks for a component of a finite sum');
 
 /**
- * Fixes all arguments of a solver but the gradient. A run throws an {@link InstanceError} if its result has a wrong
- * shape.
+ * Fixes all arguments of a solver but the gradient. By default, all runs get the same random numbers. A run throws an
+ * {@link InstanceError} if its result has a wrong shape.
  */
 export function bindSolver(
   solver: Solver,
@@ -46,9 +55,10 @@ export function bindSolver(
   known: object,
   title: string,
 ): SolverRun {
-  return (gradient) => {
+  return (gradient, random = stream('solver')) => {
     const reader = new SymbolReader(known);
-    const returned = callSolver(solver, gradient, [...start], steps, reader.symbols, () => title);
+    const oracles = { gradient, random, componentGradient: lackingComponent, componentSample: lackingComponent };
+    const returned = callSolver(solver, oracles, [...start], steps, reader.symbols, () => title);
     const points = copyIterates(returned, start.length, steps);
     if (points.some((x) => x.some(Number.isNaN))) reader.expectNoneMissing();
     if (points.length === 1) return points;

@@ -6,7 +6,7 @@ import inspect
 import itertools
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from functools import partial
+from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any
 
 from ._codec import Callback, Rows, to_array, to_symbol
@@ -16,6 +16,7 @@ from ._optimizer import OptaxOptimizer, Optimizer, with_optax
 from ._problem import Shape, entries
 
 if TYPE_CHECKING:
+    from numpy.random import Generator
     from numpy.typing import ArrayLike
 
 
@@ -67,12 +68,21 @@ class _SolverProblem:
 
     def __init__(self, functions: Sequence[EngineFunction], takes_parameters: bool, shape: Shape | None) -> None:
         self._takes_parameters = takes_parameters
-        self._symbol, value, prox, hessian_product, schedule = functions
+        self._symbol, value, prox, hessian_product, schedule, component, sample, self._seed = functions
         flat = partial(entries, shape=shape)
         self.value = lambda x: float(value.at_vector(flat(x, "x").values)[0])
         self.prox = lambda x, step=1: prox.at_vector(flat(x, "x").values, step).reshape(shape or -1)
         self.hessian_product = lambda x, v: to_array(hessian_product(flat(x, "x"), flat(v, "v"))).reshape(shape or -1)
         self.schedule = schedule
+        self.component_gradient = lambda i, x: component.at_vector(flat(x, "x").values, i).reshape(shape or -1)
+        self.component_sample = lambda i, x: sample.at_vector(flat(x, "x").values, i).reshape(shape or -1)
+
+    @cached_property
+    def random(self) -> Generator:
+        """NumPy's generator, with a seed from the engine."""
+        from numpy.random import default_rng
+
+        return default_rng(int(self._seed()))
 
     def __getattr__(self, name: str) -> Any:
         value = self._symbol(to_symbol(name))
