@@ -21,6 +21,34 @@ def test_passes_a_solver_in_float32():
     bl.assert_same_iterates(heavy_ball, bl.load_theorem("momentum/stochastic-pl"), alpha=1, beta=0.9)
 
 
+def test_compares_two_implementations():
+    def momentum(beta):
+        def start(lr):
+            velocity = [0]
+
+            def step(x, gradient):
+                velocity[0] = beta * velocity[0] + gradient
+                return x - lr * velocity[0]
+
+            return step
+
+        return bl.optimizer(start, lr=0.1)
+
+    bl.assert_same_iterates(heavy_ball, momentum(0.9))
+    with pytest.raises(AssertionError, match="First difference at k = 2"):
+        bl.assert_same_iterates(momentum(0.8), heavy_ball)
+
+
+def test_gives_a_solver_components_and_random_numbers():
+    def sgd(gradient, x, steps, p):
+        for _ in range(steps):
+            yield (x := x - p.component_gradient(p.random.integers(p.n), x) / p.L)
+
+    assumes = ["finite-sum(n)", "convex@each", "smooth(L)@each"]
+    descends = bl.theorem(assumes=assumes, method=sgd, claim="f(x) <= f(x0)", test_ranges={"T": "1..3"})
+    assert descends.check(quick=True).verdict == "violated"
+
+
 def test_reports_the_first_difference_of_an_optimizer():
     without_momentum = bl.optimizer(lambda lr: lambda x, gradient: x - lr * gradient, lr=0.1)
     with pytest.raises(AssertionError, match="First difference at k = 2"):

@@ -38,21 +38,21 @@ const WEIGHT_DECAY = 'lambda';
 /** Lists the nonzero values of the parameters, and the numbers in the user's formulas and update rule. */
 export function listNumbers(reference: Reference): ReferenceNumber[] {
   const { values, set, theorem, isOwn, withValue } = reference;
-  const method = theorem.method!;
+  const method = theorem?.method;
   const ofValues = Object.entries(values).flatMap(([name, value]): ReferenceNumber[] => {
     const advice = isOwn ? ADVICE.ofRule : name === WEIGHT_DECAY ? ADVICE.ofWeightDecay : undefined;
     if (typeof value === 'number')
       return value === 0 ? [] : [{ name, key: name, advice, times: (c) => withValue(name, c * value) }];
     if (!(name in set)) return [];
-    return numeralsIn([theorem.parse(value)]).map((span) => ({
+    return numeralsIn([theorem!.parse(value)]).map((span) => ({
       name: `the number ${spanText(span)} in ${name}`,
       key: Number(spanText(span)),
       advice: ADVICE.ofRule,
       times: (factor) => withValue(name, scaled(span, factor)),
     }));
   });
-  const rule = isOwn ? (method.rule ?? '') : '';
-  const formulas = allStatements(method.checked?.statements ?? []).flatMap(expressionsOf);
+  const rule = isOwn ? (method?.rule ?? '') : '';
+  const formulas = allStatements(method?.checked?.statements ?? []).flatMap(expressionsOf);
   const ofRule = numeralsIn(formulas)
     .filter(({ source }) => rule.includes(source.text))
     .map(
@@ -60,7 +60,7 @@ export function listNumbers(reference: Reference): ReferenceNumber[] {
         name: `the number ${spanText(span)} in the update rule`,
         key: Number(spanText(span)),
         advice: ADVICE.ofRule,
-        times: (factor) => reference.withRule(rule.replace(span.source.text, () => scaled(span, factor))),
+        times: (factor) => reference.withRule!(rule.replace(span.source.text, () => scaled(span, factor))),
       }),
     );
   return [...ofValues, ...ofRule];
