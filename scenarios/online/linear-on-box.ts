@@ -12,6 +12,7 @@ export const linearOnBox = scenario({
   formula: 'the i-th loss is <slopes_i, x> for |x_j| <= radius; the slopes repeat',
   satisfies: [
     'online-losses',
+    'unconstrained-losses',
     'box(Dinf)',
     'bounded-set(diam)',
     'lipschitz-losses(G)',

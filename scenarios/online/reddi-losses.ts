@@ -15,6 +15,7 @@ export const reddiLosses = scenario({
   formula: 'the losses C*slope*x, -slope*x, -slope*x repeat, for |x| <= radius',
   satisfies: [
     'online-losses',
+    'unconstrained-losses',
     'box(Dinf)',
     'bounded-set(diam)',
     'lipschitz-losses(G)',

@@ -38,6 +38,7 @@ export function withSolver(original: Theorem, solver: Solver): Theorem {
     throw new DefinitionError({ where: title, problem, advice });
   };
   if (system) reject(`a solver cannot replace the method, because that has ${system.feature}`);
+  if (method?.checked?.scalesNoise) reject('a solver cannot get noise whose size depends on the iteration');
   if (kind !== 'method' || !method) return reject('the theorem has no method to replace');
   const claims = original.claims
     .filter((claim) => claim.expected === 'holds' && isAboutIterates(original, claim))

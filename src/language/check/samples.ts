@@ -35,6 +35,7 @@ export interface ShorthandSetting {
   readonly counter: string;
   /** The name of the iterate, if it is declared. */
   readonly iterate?: string;
+  readonly objective?: string;
   /** The names of the theorem's numbers. */
   readonly numbers: readonly string[];
   /** Whether something is assumed about stochastic gradients. */
@@ -90,6 +91,9 @@ export function sequenceKey(node: Node, counter: string): string | undefined {
   return isSequence && uses.every(Boolean) ? uses.map((use) => use!.head.name).join(' ') : undefined;
 }
 
+/** The line `NOISE_SCALE(c)` multiplies the noise of every gradient by c. No text has it. */
+export const NOISE_SCALE = 'noise times';
+
 /** The name of a stochastic gradient that states which function it estimates. No text has it. */
 export const SAMPLE_ORACLE = '∇f(;ξ)';
 
@@ -111,8 +115,9 @@ function mayHaveSample(node: Node): node is NodeOf<'call' | 'derivative'> {
   const hasOneMore = args.length + callee.subscripts.length === 2;
   if (node.kind === 'call') return hasOneMore && GRADIENT_NAMES.includes(callee.name);
   if (node.order !== 1) return false;
+  // The θ of ∇_θ f_t(θ_{t-1}) names the argument. Any other subscript is a coordinate.
   return node.subscript
-    ? hasOneMore && args.length === 2
+    ? hasOneMore && (args.length === 2 || bareName(node.subscript) === scriptsOf(args[0])?.head.name)
     : hasOneMore || (args.length === 2 && callee.subscripts.length === 1);
 }
 

@@ -137,7 +137,12 @@ function readTarget(
     );
   const { name, subscripts } = spellings({ ...head, subscripts: scripts.filter((_, i) => i !== position) })[0];
   const [index, extra] = subscripts;
-  if (extra) fail(extra.span, 'a variable of a method has at most one subscript besides the iteration');
+  if (extra)
+    fail(
+      extra.span,
+      'a variable of a method has at most one subscript besides the iteration',
+      'Two letters after _ are two subscripts, so write a name such as local_lr as localLr.',
+    );
   const time = offsets[position];
   if (time && head.mark) fail(node.span, 'the iteration is given twice');
   if (time) return { node, name, index, ...(time.symbol ? { offset: time.offset } : { start: time.offset }) };

@@ -26,7 +26,15 @@ import {
   targetsOf,
   timeOf,
 } from '../ir/traverse.ts';
-import { allNodes, bareName, childNodes, type Node, type RuleNode, type StatementNode } from '../syntax/ast.ts';
+import {
+  allNodes,
+  bareName,
+  childNodes,
+  type NameNode,
+  type Node,
+  type RuleNode,
+  type StatementNode,
+} from '../syntax/ast.ts';
 import { adding, fail, replacing, type Span, spanText } from '../syntax/source.ts';
 import { counterOf } from './counter.ts';
 import { checkDistribution } from './distributions.ts';
@@ -39,7 +47,7 @@ import { DEFAULT_NOTATION, problemScope } from './prelude.ts';
 import { withRecurrencesAligned } from './recurrences.ts';
 import { spellings, splitIndexSuffix } from './references.ts';
 import type { Binding, Scope } from './scope.ts';
-import { explicitRule, inDependencyOrder } from './shorthands.ts';
+import { explicitRule, inDependencyOrder, isNoisyGradient, noiseScaleOf } from './shorthands.ts';
 import { Start } from './start.ts';
 import {
   type Counting,
@@ -100,6 +108,7 @@ function checkLines(nodes: readonly StatementNode[], span: Span, setting: RuleSe
   const explicit = explicitRule(nodes, {
     counter,
     iterate: setting.notation?.iterate,
+    objective: setting.notation?.objective,
     numbers: setting.numbers ?? [],
     hasNoise: setting.hasNoise,
     isOnline: setting.isOnline,
@@ -109,13 +118,14 @@ function checkLines(nodes: readonly StatementNode[], span: Span, setting: RuleSe
   });
   const first = setting.notation?.first ?? new Start({ ...setting.notation, method: nodes, counter }).indexOfRule();
   // Whoever writes a sample means a stochastic gradient.
-  return new RuleChecker(
+  const rule = new RuleChecker(
     explicit.statements,
     first,
     new Terms(nodes, [], counter),
     { ...setting, notation: { ...setting.notation, counter }, ...(explicit.sampling && { hasNoise: true }) },
     span,
   ).check();
+  return nodes.some(noiseScaleOf) ? { ...rule, scalesNoise: true } : rule;
 }
 
 /** The engines know these by name, so a variable with such a name gets another symbol. */
@@ -129,8 +139,11 @@ interface Update {
 
 /** Tests for `m = beta*m + g`. */
 function isInPlace({ target: { name, index, offset }, statement }: Update): boolean {
+  // The name exp_avg is parsed with a subscript.
+  const isOwn = (use: Pick<NameNode, 'name' | 'subscripts'>): boolean =>
+    use.name === name && use.subscripts.length === (index ? 1 : 0);
   const hasOwnValue = (node: Node): boolean =>
-    (node.kind === 'name' && node.name === name && !node.mark && node.subscripts.length === (index ? 1 : 0)) ||
+    (node.kind === 'name' && !node.mark && spellings(node).some(isOwn)) ||
     // The v of `v = argmin_v ...` is bound.
     (!(node.kind === 'reduce' && node.binder.variable.name === name) && childNodes(node).some(hasOwnValue));
   return offset === undefined && statement.kind === 'assign' && hasOwnValue(statement.value);
@@ -208,7 +221,9 @@ class RuleChecker {
     const inGradients = this.all
       .flatMap(operandNodes)
       .flatMap((node) => allNodes(node))
-      .flatMap((node) => (node.kind === 'derivative' ? node.args.flatMap((arg) => allNodes(arg)) : []));
+      .flatMap((node) =>
+        node.kind === 'derivative' || isNoisyGradient(node) ? node.args.flatMap((arg) => allNodes(arg)) : [],
+      );
     const mayBeVector = ({ name }: Variable): boolean =>
       inGradients.some((node) => node.kind === 'name' && node.name === name);
     const checked = this.inference
@@ -216,7 +231,7 @@ class RuleChecker {
       .map((statement) => mapExpressions(statement, (expr) => this.withInitialConstants(withoutRows(expr))));
     const { statements, totals } = withRunningTotals(checked);
     append(variables, totals);
-    const { iterate, isTranslationInvariant } = this.markPositions();
+    const { iterate, isTranslationInvariant } = this.markPositions(mayBeVector);
     for (const variable of variables) variable.symbol = this.symbolOf(variable, iterate);
     markIntegers(statements);
     this.markStatesWithoutStart(statements, iterate);
@@ -247,9 +262,10 @@ class RuleChecker {
   /**
    * Sets `isPosition` of the variables. If no name tells the iterate, it is the only state that is a position.
    *
+   * @param isQueried - Tests whether a variable occurs in the argument of a gradient.
    * @throws {@link FormulaError} if the iterate, or the initial value of a state, is ambiguous.
    */
-  private markPositions(): { iterate: Variable; isTranslationInvariant: boolean } {
+  private markPositions(isQueried: (of: Variable) => boolean): { iterate: Variable; isTranslationInvariant: boolean } {
     const { points = [], functions = [], notation } = this.setting;
     const { targets, hasSuperscripts } = this.counting;
     const vectors = [...this.variables].filter(([, { type }]) => type.kind === 'vector');
@@ -274,7 +290,7 @@ class RuleChecker {
       map: notation?.map ?? (notation?.operator ? undefined : 'T'),
     });
     const [best] = readings;
-    const iterate = this.iterate ?? this.soleIterate(readings);
+    const iterate = this.iterate ?? this.soleIterate(readings, isQueried);
     const hasStart = (state: Variable): boolean =>
       vectors.some(([{ start }, other]) => other === state && start !== undefined);
     for (const [{ name, node, index }, state] of open) {
@@ -309,12 +325,15 @@ class RuleChecker {
         state.lacksStart = this.lead === 1 || !state.isPosition;
   }
 
-  private soleIterate(readings: readonly Weights[]): Variable {
+  private soleIterate(readings: readonly Weights[], isQueried: (of: Variable) => boolean): Variable {
     const singles = this.singleStates().filter(({ type }) => type.kind === 'vector');
     const possible = singles.filter(
       ({ name }) => singles.length === 1 || readings.some((reading) => reading.isPosition(name)),
     );
     if (possible.length === 1) return possible[0];
+    // In LARS, the norm of w is in the step size, so no state moves along with the problem.
+    const queried = possible.length === 0 ? singles.filter(isQueried) : [];
+    if (queried.length === 1) return queried[0];
     const names = (possible.length > 0 ? possible : singles).map(({ name }) => name);
     return fail(
       this.span,

@@ -143,6 +143,8 @@ export interface ClaimNode {
   readonly arbitrary?: readonly Node[];
   /** The parts of `when` that follow the claim after a mere comma or space. */
   readonly appended?: readonly Node[];
+  /** The symbols of `for some C > 0`, until the reader has turned their terms into O(...). */
+  readonly existing?: readonly Node[];
 }
 
 /** The right side of `~`: the integers `first..last` or a named distribution, with the sizes of `normal^(n x d)`. */

@@ -10,6 +10,7 @@ import { dimension } from '../../language/ir/dimension.ts';
 import { freeSymbols, soleSymbol, symbolic } from '../../language/ir/formula.ts';
 import type { Expr, Variable } from '../../language/ir/nodes.ts';
 import { standardSymbols } from '../../language/ir/symbolTable.ts';
+import { references } from '../../language/ir/traverse.ts';
 import type { CaseInput } from '../definitions/caseSpec.ts';
 import { averagedIn, type Claim, isConditional } from '../definitions/claim.ts';
 import type { Measure } from '../definitions/measure.ts';
@@ -64,6 +65,8 @@ export function assemble(
   const computation = longRunMethod ? longRunComputation(longRunMethod, used) : (spec.computation ?? data?.computation);
   expectAveragedEstimates(claims, computation?.observe);
   const measures = measuresOf(context, used, simulatedMethod);
+  // A sum or a product over the iterations is a measure, and may be the only formula with some constant.
+  const measured = measures.flatMap(({ expression }) => (expression ? references(expression) : []));
   const isNonNegative = (symbol: string): boolean =>
     system?.isNonNegative(symbol) ?? measures.some((measure) => measure.symbol === symbol && !measure.signed);
   return {
@@ -85,7 +88,15 @@ export function assemble(
       claim ? statementOfClaim(context, defaults, engineClaims, claim) : wholeStatement(context, defaults),
     reading: () => printReading(wholeStatement(context, defaults)),
     inferred: defaults.filter(isHypothesis).map(({ text }) => text),
-    unused: [...unusedAssumptions(context, used, conditions, simulatedMethod), ...spec.unusedSymbols],
+    unused: [
+      ...unusedAssumptions(
+        context,
+        [...used, ...measured.map(({ variable }) => variable)],
+        conditions,
+        simulatedMethod,
+      ),
+      ...spec.unusedSymbols,
+    ],
     problem: ownFunction?.scenario,
     estimatedConstants: ownFunction && estimatedConstants(context),
     functions: context.functions,

@@ -32,7 +32,9 @@ export function claimTerms(claim: CheckedClaim, symbols: Symbols, abbreviations:
     const order = ORDERS[asymptotic.notation] + bracketed(typeset(right));
     const accuracy = asymptotic.accuracy && typeset(symbolic(asymptotic.accuracy.name));
     const bound = accuracy ? `\\le ${accuracy} \\text{ after } ${order} \\text{ steps}` : `= ${order}`;
-    return [{ latex: typeset(comparison.args[0]) }, { latex: `{} ${bound}` }];
+    if (sense.kind !== 'probability') return [{ latex: typeset(comparison.args[0]) }, { latex: `{} ${bound}` }];
+    const probability = `\\mathbb{P}${fenced('[', `${typeset(left)} ${bound}`, ']')}`;
+    return [{ latex: probability }, { latex: `{} \\ge ${typeset(comparison.args[1])}` }];
   }
   const { primitive, args } = comparison;
   const isSplit = isApply(comparison, '<=', '>=', '=') && args.every(isScalar);

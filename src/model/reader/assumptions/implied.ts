@@ -39,7 +39,7 @@ import { adding, fail, type Span, spanText } from '../../../language/syntax/sour
 import { OF_OPERATORS } from '../../library/interpolation.ts';
 import { conditionAssumption, isCondition, requirement } from '../../problems/assumption.ts';
 import type { DefaultId } from '../fields/defaults.ts';
-import { isRandomQuantity } from '../formulas/relations.ts';
+import { headOf, isRandomQuantity } from '../formulas/relations.ts';
 import { printed } from '../formulas/scalars.ts';
 import { LIBRARY_MEASURES } from '../subjects/libraryQuantities.ts';
 import { consequencesOf, mayBeNoise, type Property } from './assumptions.ts';
@@ -115,6 +115,8 @@ export interface Usage {
   /** What single claims assume. */
   readonly ofClaims: readonly string[];
   readonly isOnline: boolean;
+  /** Whether a claim compares the iterates with an arbitrary point. */
+  readonly hasComparator: boolean;
   /** The formula that bounds the size of the feasible set. */
   readonly boundsSet?: Span;
   /** Whether a hypothesis that is written as a formula has a stochastic gradient. */
@@ -521,20 +523,31 @@ function optimumUsedBy(nodes: readonly Node[], { rule, isDeclared }: Usage): 'po
   return usesValue || ofMeasures.some((part) => isQuery(part, 'minimum')) ? 'value' : undefined;
 }
 
+/** Tests whether a method has a step that needs a feasible set. A method in code may have one. */
+export const staysFeasible = (rule?: UpdateRule): boolean =>
+  !rule || partsOf(rule).some((part) => isQuery(part, 'project', 'linearMinimizer') || part.op === 'minimize');
+
 /** Restates the assumptions on f as assumptions on the losses of an online problem. */
-function ofLosses(given: readonly Property[], { rule, span }: Usage): Property[] {
+function ofLosses(given: readonly Property[], usage: Usage): Property[] {
+  const { rule, span, formulas, hasComparator } = usage;
   const all = given.map((property) =>
     Object.hasOwn(OF_LOSSES, property.name)
       ? { name: OF_LOSSES[property.name], constants: property.constants }
       : property,
   );
   if (given.some(({ name }) => name === 'online-losses')) return all;
-  if (rule && !partsOf(rule).some((part) => isQuery(part, 'project', 'linearMinimizer') || part.op === 'minimize'))
+  const hasSet = staysFeasible(rule);
+  const nodes = formulas.flatMap((node) => allNodes(node));
+  const needsBest = optimumUsedBy(nodes, usage) || nodes.some((node) => headOf(node) === 'regret');
+  if (!hasSet && (!hasComparator || needsBest))
     fail(
       span,
-      'online learning without a feasible set is not supported',
-      'ℓ and f_t denote the loss of a round. A fixed objective has another name, such as f.',
+      'without a feasible set, the losses of online learning may have no best point',
+      'Compare with any point u, and write u ∈ ℝ^d under `where`. ℓ and f_t denote the loss of a round. A fixed objective has another name, such as f.',
     );
+  // Most test problems have their bounds only on their feasible set, which such a method leaves.
+  const isBounded = all.some(({ name, constants }) => constants.length > 0 && name !== 'strongly-convex-losses');
+  if (!hasSet && isBounded) all.push(plain('unconstrained-losses'));
   const convex = all.find(({ name }) => name === 'online-losses');
   const isImplied = all.some(({ name }) => name === 'strongly-convex-losses');
   const others = all.filter(({ name }) => name !== 'online-losses' && name !== 'constrained');

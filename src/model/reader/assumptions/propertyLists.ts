@@ -29,6 +29,8 @@ export interface NamedAssumption {
 interface Subject {
   readonly name?: string;
   readonly component?: NameNode;
+  /** Set if the property is about the gradient of this function. */
+  readonly isGradient?: boolean;
   readonly span: Span;
 }
 
@@ -112,7 +114,7 @@ export function parsePropertyList(written: Source, parse = parseExpression, coun
     const assumption = subject ? withSubject(property, subject) : property;
     const objective = SUBJECTS.includes(subject?.name ?? 'f') ? undefined : subject!.name;
     const properties = list.text.split(/\sis\s/).at(-1)!;
-    const withoutSubject = words && replacing(span, properties);
+    const withoutSubject = subject?.isGradient ? undefined : words && replacing(span, properties);
     return {
       assumption,
       span: wholeSpan(source),
@@ -136,8 +138,16 @@ function isBeforeAnd(items: readonly Item[]): boolean {
   return last >= 0 && items.slice(0, last + 1).every(({ phrase }) => !splitSubject(phrase).words);
 }
 
+/** Matches ∇f, `grad f`, f' and "the gradient of f", and captures the function unless it is left out. */
+const GRADIENT = /^(?:(?:the |its )?gradient(?: of (\S+))?|(?:∇|\\nabla|grad )\s*(\S+)|(\S+)')$/i;
+
 function parseSubject(phrase: readonly string[], span: Span, parse: (source: Source) => Node): Subject {
   const isEach = phrase[0]?.toLowerCase() === 'each';
+  const [gradient, ...names] = GRADIENT.exec(phrase.slice(Number(isEach)).join(' ')) ?? [];
+  if (gradient) {
+    const words = [...phrase.slice(0, Number(isEach)), names.find(Boolean) ?? 'f'];
+    return { ...parseSubject(words, span, parse), isGradient: true };
+  }
   const symbol =
     phrase.length === (isEach ? 2 : 1) ? parse({ text: phrase.at(-1)!, where: span.source.where }) : undefined;
   if (symbol?.kind === 'name' && !symbol.mark && symbol.subscripts.length === 1) return { component: symbol, span };
@@ -155,8 +165,11 @@ function targetOf({ name, component }: Subject): string | undefined {
   return name === 'h' ? name : undefined;
 }
 
-function withSubject(property: Property, subject: Subject): Property {
-  const { name, span } = subject;
+function withSubject(written: Property, subject: Subject): Property {
+  const { name, span, isGradient } = subject;
+  if (isGradient && written.name !== 'lipschitz')
+    fail(span, `${written.name} is not a property of a gradient`, 'A gradient can be L-Lipschitz, which is smooth(L).');
+  const property = isGradient ? { ...written, name: 'smooth' } : written;
   const target = targetOf(subject);
   const { axis } = ownValue(library, property.name) ?? {};
   if (property.target || axis !== (name === 'W' ? 'network' : 'objective'))

@@ -8,6 +8,7 @@ import type { BoundlabError } from '../../../common/errors.ts';
 import { replacing, type Source, wholeSpan } from '../../../language/syntax/source.ts';
 import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
 import { sourcesOf } from '../formulas/fieldTexts.ts';
+import { withGradientPoint } from './gradientPoints.ts';
 import { asNamedAssumption, asSetCurvature } from './namedForms.ts';
 import { asOneFunction } from './oneComponent.ts';
 import { asSchedule } from './schedules.ts';
@@ -22,6 +23,7 @@ export function statementCorrections(spec: TheoremSpec<Rules>, error: BoundlabEr
     withoutSupremum(source) ?? asNamedAssumption(source) ?? asSetCurvature(source) ?? withRange(source, error);
   return [
     ...refused.map(ofEntry),
+    ...withGradientPoint({ text: error.source ?? '', where: error.where }, method),
     ...where.map((source) => asSchedule(source, method, error.source)),
     spec.method ? undefined : asOneFunction([...assumes, ...where, ...sourcesOf([spec.claim], 'claim')]),
   ].filter((suggestion) => suggestion !== undefined);

@@ -465,8 +465,6 @@ export interface CompleteSpec extends Omit<HandbookSpec<Rules>, 'where' | 'metho
   readonly declaredNotation?: TheoremSpec<Rules>['notation'];
   /** The parameters that were read as constant although their equation has the counter, as in `η = 1/√t`. */
   readonly tunedToHorizon?: readonly string[];
-  /** Those of D, Delta and kappa that a formula defines, although the problem supplies them. */
-  readonly hiddenSymbols?: readonly string[];
   /** The defined numbers that no formula mentions. */
   readonly unusedDefinitions?: readonly string[];
   /** The parameters that only their own limits mention. Each completes the sentence "No formula has ...". */

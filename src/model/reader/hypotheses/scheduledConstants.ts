@@ -3,7 +3,8 @@
  *
  * With `|e_k| <= eps`, the hypothesis `eps = c/(k + 1)` means an error that falls. But a condition with k selects the
  * iterations of the claim. Read in that way, it would bound all earlier errors by the last one, and a false claim could
- * be proved. A condition that is solved for the counter, such as `k >= sigma^2/eps`, has only the second meaning.
+ * be proved. A sequence needs its index, and is written in the assumption (`noiseSequences.ts`).
+ * A condition that is solved for the counter, such as `k >= sigma^2/eps`, has only the second meaning.
  */
 
 import { ownValue } from '../../../common/records.ts';
@@ -11,9 +12,9 @@ import { COUNTER } from '../../../language/ir/build.ts';
 import { usesSymbol } from '../../../language/ir/inequalities.ts';
 import type { Expr } from '../../../language/ir/nodes.ts';
 import { conjuncts, mentions, offsetFrom, references } from '../../../language/ir/traverse.ts';
-import { fail } from '../../../language/syntax/source.ts';
 import { assumptions } from '../../library/assumptions.ts';
 import { conditionAssumption, isCondition, requirement } from '../../problems/assumption.ts';
+import { rejectSchedule } from '../assumptions/noiseSequences.ts';
 
 /**
  * @param condition - A hypothesis that would restrict the claims.
@@ -32,13 +33,6 @@ export function expectNoSchedule(condition: Expr, assumes: readonly string[]): v
     const isScheduled = required.some(({ property, symbols }) =>
       symbols.some((symbol) => (isOfObjective(property) ? isAlone(symbol) : usesSymbol(comparison, symbol))),
     );
-    if (isScheduled) rejectSchedule(condition);
+    if (isScheduled) rejectSchedule(condition.span);
   }
 }
-
-export const rejectSchedule = ({ span }: Expr): never =>
-  fail(
-    span,
-    'the constant of an assumption cannot depend on the iteration',
-    'For noise that changes, scale it in the method, as in x+ = x - eta*(∇f(x) + (g(x) - ∇f(x))/(k + 1)). To select the iterations of a claim, solve the condition for k.',
-  );

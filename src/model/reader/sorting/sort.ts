@@ -19,10 +19,11 @@ import { withOracleRoles } from '../assumptions/oracleRoles.ts';
 import { extractAssumptions, type RecognizedFormula } from '../assumptions/writtenOut.ts';
 import type { Default } from '../fields/defaults.ts';
 import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
-import { nodesIn } from '../formulas/nodes.ts';
+import { isProjectionCall, nodesIn } from '../formulas/nodes.ts';
 import { headOf, isRandomQuantity } from '../formulas/relations.ts';
 import { symbolsIn } from '../formulas/scalars.ts';
 import { impliedSum, inferCount, limitsOfSums } from '../methodLines/componentCount.ts';
+import { withScaledNoise } from '../methodLines/scaledNoise.ts';
 import { type Lines, withLines } from '../methodLines/trees.ts';
 import type { Statement } from '../statement/statement.ts';
 import { type FieldName, familyNames, parsedDefinitions } from '../subjects/subject.ts';
@@ -77,9 +78,9 @@ export function sortHypotheses(
   const { spec, at } = statement;
   const ofClaims = Object.values(spec.claims ?? {}).flatMap(({ assumes = [] }) => assumes);
   const ofSystem = systemFeature ? parseSystem(statement, systemFeature, supplied) : undefined;
-  const parsed = ofSystem?.parsed ?? withOracleRoles(parseTheorem(statement), ofClaims);
-  const sorted = sortRelations(parsed, ofSystem, isVarying, supplied);
-  const { given, constants, equations, conditions, extracted } = sorted;
+  const unsorted = ofSystem?.parsed ?? withOracleRoles(parseTheorem(statement), ofClaims);
+  const sorted = sortRelations(unsorted, ofSystem, isVarying, supplied);
+  const { parsed, given, constants, equations, conditions, extracted } = sorted;
 
   // Only the checked method shows which assumptions it implies.
   const method = ofSystem ? checkedSystem(sorted, ofSystem) : checkedRule(sorted, at);
@@ -94,6 +95,7 @@ export function sortHypotheses(
           ofClaims,
           isDeclared: (name) => declared.includes(name),
           isOnline: problemWith(given).isOnline,
+          hasComparator: parsed.comparators.length > 0,
           span: lines.span,
         })
       : given;
@@ -118,22 +120,28 @@ export function sortHypotheses(
 }
 
 function sortRelations(
-  parsed: ParsedTheorem,
+  unsorted: ParsedTheorem,
   system: ParsedSystem | undefined,
   isVarying: boolean,
   supplied: readonly string[],
 ): SortedHypotheses {
-  const { roles, variables, subject } = parsed;
+  const { roles, variables, subject } = unsorted;
   const functions = [
     'f',
     roles.objective,
     roles.regularizer,
-    ...(system?.form.objectives ?? ['l', ...parsed.functions]),
+    ...(system?.form.objectives ?? ['l', ...unsorted.functions]),
   ];
-  const isFunction = (name: string): boolean => functions.includes(name) || `${name}(u)` in parsed.definitions;
-  const extracted = extractAssumptions(parsed, isFunction);
+  const isFunction = (name: string): boolean => functions.includes(name) || `${name}(u)` in unsorted.definitions;
+  const extracted = extractAssumptions(unsorted, isFunction);
   const relations = extracted.relations.filter((relation) => !system?.text.isLine(relation));
-  const written = withoutRepeats(inWrittenOrder(parsed.assumptions, extracted.formulas, parsed.cited));
+  const { parsed, assumptions } = withScaledNoise(
+    unsorted,
+    inWrittenOrder(unsorted.assumptions, extracted.formulas, unsorted.cited),
+    relations,
+    system !== undefined,
+  );
+  const written = withoutRepeats(assumptions);
   const given = system ? written : withInferredCount(written, parsed);
   const properties = given.filter((assumption) => typeof assumption !== 'string');
   const named = Object.keys({ ...parsed.parameters, ...parsed.definitions });
@@ -267,9 +275,12 @@ function problemOf(
   const isRandom = isTraining || claims.some((claim) => allNodes(claim).some(isRandomQuantity));
   const mayAssumeMore = parsedClaims.some(({ name, spec }) => name !== undefined && spec.assumes !== undefined);
   const isSum = properties.some(({ name, target }) => name === 'finite-sum' || target === 'each');
+  // As in the paper on Adam, f_t is then the loss of a random batch.
+  const isSampled = properties.some(({ name }) => name === 'unbiased') && !lines.nodes.some(isProjectionCall);
   return {
     hasNoise: hasNoise || properties.some(mayBeNoise) || isRandom || mayAssumeMore,
-    isOnline: properties.some(({ name }) => isAboutLosses(name)) || (!isSum && hasRounds(lines.nodes, roles)),
+    isOnline:
+      properties.some(({ name }) => isAboutLosses(name)) || (!isSum && !isSampled && hasRounds(lines.nodes, roles)),
   };
 }
 

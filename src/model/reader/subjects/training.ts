@@ -151,7 +151,8 @@ function expectOneKindOfSet({ measures, claims, system }: Theorem, where: string
     ({ training, expression, is }) => !training && (expression ? contains(expression, readsPoint) : is || system),
   );
   for (const claim of claims) {
-    if (!uses(claim, [...fixed, ...drawn]))
+    // The last link of `E[stability] <= a <= b` compares only numbers.
+    if (uses(claim, measures) && !uses(claim, [...fixed, ...drawn]))
       reject(where, 'one claim is about a training set, and another is not', 'State them in two theorems.');
     if (uses(claim, fixed) && uses(claim, drawn))
       reject(where, 'the claim is about every training set and about a random one', 'Use onAverageStability.');

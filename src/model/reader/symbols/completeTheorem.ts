@@ -37,7 +37,7 @@ import { adding, fail, spanText } from '../../../language/syntax/source.ts';
 import { describeDomain } from '../../definitions/parameterDomains.ts';
 import { consequencesOf, describeProperty, mayBeNoise, type Property } from '../assumptions/assumptions.ts';
 import { Domains, type QualifiedRecognition } from '../assumptions/domains.ts';
-import { isCapability, partsOf, TESTED_LOSSES } from '../assumptions/implied.ts';
+import { isCapability, partsOf, staysFeasible, TESTED_LOSSES } from '../assumptions/implied.ts';
 import { isEquivalentOnOpenSets, namedAssumption } from '../assumptions/namedAssumptions.ts';
 import { withEngineTarget } from '../assumptions/oracleRoles.ts';
 import { expectComponents } from '../assumptions/propertyLists.ts';
@@ -118,7 +118,9 @@ export function complete(statement: Statement, options: ReadingOptions = {}): Co
   const facts = consequencesOf(assumptions.filter((assumption) => typeof assumption !== 'string'));
 
   // A hypothesis may make an initial value arbitrary. That becomes a line of the method.
-  const domains = new Domains(parsed, rule, facts.has('constrained') || facts.has('feasible-set') || problem.isOnline);
+  const isSetStated = sorted.given.some((stated) => typeof stated !== 'string' && stated.name === 'online-losses');
+  const hasDecisionSet = problem.isOnline && !facts.has('unconstrained-losses') && (isSetStated || staysFeasible(rule));
+  const domains = new Domains(parsed, rule, facts.has('constrained') || facts.has('feasible-set') || hasDecisionSet);
   const starts = parsed.subject === 'method' && !parsed.points ? domains.arbitraryStarts() : [];
   const lines = methodWith([...starts, ...equations.lines], parsed);
 
@@ -168,7 +170,6 @@ export function complete(statement: Statement, options: ReadingOptions = {}): Co
     unusedDefinitions: unusedDefinitions(sorted),
     unusedSymbols: unusedSymbols(sorted),
     tunedToHorizon: equations.tuned,
-    hiddenSymbols: sorted.hiddenSymbols,
     points: parsed.points,
     shape: parsed.shape,
   };

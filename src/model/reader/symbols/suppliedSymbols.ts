@@ -6,8 +6,7 @@
  *     c <= 1               declares the parameter c
  *     D <= 1, D = 1        restrict the initial distance
  *     |x_0 - x*| <= D      names D: it is now any bound on that distance
- *     D = 2/L              defines a D of the theorem's own, which hides the initial distance. Since it may be meant
- *                          as a restriction, a violation counts only if it also occurs with |x_0 - x*| = 2/L
+ *     D = 2/L              defines a D of the theorem's own, which hides the initial distance
  *
  * If the method itself uses D, each limit reads like the range of a parameter, so the text must say what D is:
  * see ownParameters.ts.
@@ -45,7 +44,7 @@ import { expectNoOwnParameter } from './ownParameters.ts';
 export function withSuppliedSymbols(
   first: SortedTheorem,
   sort: (statement: Statement, supplied: readonly string[]) => SortedTheorem,
-): SortedTheorem & { readonly hiddenSymbols?: readonly string[] } {
+): SortedTheorem {
   if (first.parsed.subject === 'data') return first;
   expectDimensionKept(first);
   const sizes = trainingSizes(first);
@@ -59,8 +58,7 @@ export function withSuppliedSymbols(
   const sorted = restricted.length > 0 ? sort(withListedRelations(first), restricted) : first;
   // The tests draw the size of a training set like a parameter.
   for (const name of sizes) sorted.conditions.declare(name, { isInteger: true });
-  const isHidden = (name: string): boolean => isSupplied(first, name) && isRedefined(first, name);
-  return { ...sorted, hiddenSymbols: limitedSymbols(first).filter(isHidden) };
+  return sorted;
 }
 
 /** Tests for a standard abbreviation that the theorem defines by a formula of its own, as in `Delta = eta*V/mu`. */

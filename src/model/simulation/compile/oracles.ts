@@ -9,9 +9,11 @@ import { apply, literal, oracleIndices, sampledComponent } from '../../../langua
 import type { Expr, ExprOf } from '../../../language/ir/nodes.ts';
 import { asProximalStep, type ObjectiveTerm, objectiveTerms } from '../../../language/ir/rewrites.ts';
 import { constantIndex, isApply, isQuery, isVariable } from '../../../language/ir/traverse.ts';
+import { factsAt } from '../../../language/syntax/source.ts';
+import { unmodeledFacts } from '../../../language/syntax/unmodeled.ts';
 import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
 import type { WeightedFunction } from '../../problems/oracleDefinition.ts';
-import { type Compiler, unsupported } from './context.ts';
+import { CompileError, type Compiler, unsupported } from './context.ts';
 import { type Code, type OracleCall, slotOf } from './frame.ts';
 import { checkedPosition, compileInteger, compilePosition, compileStream, compileTime } from './integers.ts';
 import { drawsOf } from './sharedDraws.ts';
@@ -174,9 +176,8 @@ export function writeMinimizer(c: Compiler, expr: ExprOf<'minimize'>, out: Code<
     c.write(step, out, level);
     return;
   }
-  const terms =
-    objectiveTerms(expr.args[0], expr.variable) ??
-    unsupported(expr, 'The objective can be a sum of terms c*f(u), <g, u> and c*|u - x|^2.');
+  const terms = objectiveTerms(expr.args[0], expr.variable);
+  if (!terms) throw new CompileError({ ...factsAt(expr.span, ''), ...unmodeledFacts('this subproblem') });
   const functions = terms.filter(({ kind }) => kind === 'function');
   const slopes = terms.filter(({ kind }) => kind === 'slope');
   const squares = terms.filter(({ kind }) => kind === 'square');

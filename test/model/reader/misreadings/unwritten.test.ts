@@ -43,7 +43,7 @@ describe('a constant of an assumption', () => {
     },
   ])('cannot depend on k in %j', (changes) => {
     const { problem, advice } = errorOf({ ...SGD, ...changes });
-    expect(problem).toBe('the constant of an assumption cannot depend on the iteration');
+    expect(problem).toBe('this constant of an assumption cannot depend on the iteration');
     expect(advice).not.toContain('when');
   });
 

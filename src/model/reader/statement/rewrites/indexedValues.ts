@@ -1,0 +1,44 @@
+/**
+ * Writes f(x_k) for f_k. An index of f usually selects a component or the loss of a round, so this applies only if no
+ * formula has such a function, and the theorem does not define f_k itself.
+ */
+
+import { offsetOf } from '../../../../language/check/targets.ts';
+import { type NameNode, type Node, nameNode } from '../../../../language/syntax/ast.ts';
+import { callNode } from '../../formulas/nodes.ts';
+import { headOf, linksOf } from '../../formulas/relations.ts';
+import { linesIn, nodesOf, replacedIn } from '../entries.ts';
+import type { Rewrite } from '../rewrite.ts';
+
+const isIndexed = (node: Node): node is NameNode =>
+  node.kind === 'name' && node.name === 'f' && node.subscripts.length === 1 && !node.mark;
+
+const DESCENT = { method: 'x_{k+1} = x_k - ∇f(x_k)/L', assumes: ['convex'] };
+
+export const indexedValues: Rewrite = {
+  example: [
+    { ...DESCENT, claim: 'f_{k+1} <= f_k' },
+    { ...DESCENT, claim: 'f(x_{k+1}) <= f(x_k)' },
+  ],
+  plan(entries, { iterate, objective, horizon = 'T' }) {
+    const nodes = nodesOf(entries);
+    const uses = nodes.filter(isIndexed);
+    if (uses.length === 0 || !iterate || !objective) return undefined;
+    const hasFunctions = nodes.some((node) => 'callee' in node && isIndexed(node.callee));
+    const isDefined = linesIn(entries, 'method', 'where', 'record', 'assumes').some((line) =>
+      line.kind === 'suppose'
+        ? linksOf(line.condition).some(({ kind, left }) => kind === 'equation' && isIndexed(left))
+        : line.kind === 'assign' && headOf(line.target) === 'f',
+    );
+    const summed = nodes.flatMap((node) => (node.kind === 'reduce' ? node.binder.variable.name : []));
+    const symbolOf = ({ subscripts: [index] }: NameNode): string | undefined => offsetOf(index)?.symbol;
+    const isInTime = (use: NameNode): boolean => ['k', horizon, ...summed].includes(symbolOf(use) ?? '');
+    if (hasFunctions || isDefined || !uses.some(isInTime)) return undefined;
+    // Next to f_k, f_0 is the initial value. A label such as that of f_low stays.
+    const value = (node: Node): Node | undefined =>
+      isIndexed(node) && (isInTime(node) || node.subscripts[0].kind === 'number')
+        ? callNode('f', [nameNode('x', node.span, node.subscripts)], node.span)
+        : undefined;
+    return (entry) => replacedIn(entry, value);
+  },
+};
