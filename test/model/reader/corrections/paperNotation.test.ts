@@ -98,7 +98,7 @@ it.each([
   [{ ...GD, ...SIGN, assumes: [`${SIGN.assumes[0]} + <y - x, y - x>`] }, 'only the descent inequality'],
   [{ ...GD, assumes: ['L-smooth', '|∇f(x_k)| <= G when k >= 1'] }, 'must be about f and the points'],
   [{ ...GD, assumes: ['L-smooth', 'p is convex'] }, 'p is not the objective'],
-  [{ ...GD, assumes: ['L-smooth', '|∇f(x)| <= G_k'] }, 'neither an arbitrary point'],
+  [{ ...GD, assumes: ['L-smooth', '|∇f(x)| <= G_k'] }, 'cannot depend on the iteration'],
 ])('refuses %j', (spec, problem) => expect(errorOf(spec).problem).toContain(problem));
 
 it('keeps the position and the points by which a stored proof cites a formula', () => {
