@@ -15,6 +15,6 @@ export function rejectTexFile(argument: string): void {
     where: argument,
     problem: 'boundlab reads formulas in LaTeX, but not .tex files',
     advice: `State the theorem, or a step of its proof, in a .ts file such as: ${EXAMPLE}`,
-    reference: 'docs/how-to/write-a-theorem.md#check-a-step-of-a-proof',
+    reference: 'docs/how-to/check-a-paper.md#a-theorem-in-formulas',
   });
 }

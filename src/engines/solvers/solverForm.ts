@@ -106,8 +106,8 @@ export const rejectLackingLast = (): never =>
 
 /**
  * @param known - The constants and parameters of a test case.
- * @throws {@link DefinitionError} if the solver has a state, or random numbers that it was not given. A counterexample would then be
- *   taken for a rounding error, and an exact expectation would miss that randomness.
+ * @throws {@link DefinitionError} if the solver has a state, or random numbers that it was not given. A counterexample
+ *   would then be taken for a rounding error, and an exact expectation would miss that randomness.
  */
 export function findForm(solver: Solver, known: object, dimension: number): SolverForm {
   const { symbols } = new SymbolReader({ ...known, ...TRIAL_ORACLES });
