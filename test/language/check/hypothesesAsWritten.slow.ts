@@ -207,7 +207,7 @@ it.each<[Spec, string]>([
   [{ where: [tex`f^* = \min_{j \le k} f(x_j)`] }, 'cannot be given another value'],
   [{ method: PROXIMAL, where: ['f* = min_x f(x)'] }, 'the minimum of the whole objective'],
   [{ method: 'x_{k+1} = x_k - ∇f(x_k, xi_0)/L' }, 'stays the same in all iterations'],
-  [{ method: SGD, where: ['E[|g_k|^2] <= G_k^2'] }, 'G_k is neither'],
+  [{ method: SGD, where: ['E[|g_k|^2] <= G_k^2'] }, 'cannot depend on the iteration'],
   [{ assumes: ['L_k-smooth'] }, 'cannot depend on the iteration'],
   [{ method: SGD, where: ['E[|g_0|^2] <= G^2'] }, 'g_0 is neither'],
   [{ method: SGD, where: ['E[|g_{k+1} - g_k|^2] <= G^2'] }, 'g_{k+1} is neither'],

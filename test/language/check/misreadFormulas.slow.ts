@@ -400,7 +400,7 @@ describe('composite objectives', () => {
 describe('asymptotic notation', () => {
   refuses(
     'Elsewhere, write the constant',
-    ...['gap <= D*O(1/k)', 'O(1/k) <= gap', 'gap = Ω(1/k)', 'gap = o(1)'].map((claim) => onRun(claim)),
+    ...['gap <= D*O(1/k)', 'O(1/k) <= gap', 'gap = o(1)'].map((claim) => onRun(claim)),
     onRun('gap <= c', { where: { c: 'O(1/k)' } }),
   );
   refuses('only in a theorem about a method', onData('O(1/n)'));

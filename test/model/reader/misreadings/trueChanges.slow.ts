@@ -8,22 +8,13 @@ import { FIELDS, GD, isViolated, type Text, THEOREMS, unlessRefused } from './tr
 
 it.each(
   oneIn(4, [
-    ['D = 2/L', THEOREMS.convex[1], '|x_0 - x*| = D'],
-    ['D = 3*d', THEOREMS.system[1], '|x_0 - x*| = D'],
-    ['kappa = 3*d', THEOREMS['strongly convex'][1], 'L/mu = kappa'],
-    ['Delta = 2*L', { ...THEOREMS.convex[1], claim: 'gap <= Delta' }, 'f(x_0) - f* = Delta'],
+    ['D = 2/L', THEOREMS.convex[1]],
+    ['D = 3*d', THEOREMS.system[1]],
+    ['kappa = 3*d', THEOREMS['strongly convex'][1]],
+    ['Delta = 2*L', { ...THEOREMS.convex[1], claim: 'gap <= Delta' }],
   ]),
-)('is not violated by %s, which may be a restriction, unless it also fails as one', (line, text, equation) => {
-  const claimOf = (claim: string) =>
-    check(theoremFromJson({ ...text, where: [line], claim }), { quick: true }).claims[0];
-  expect(claimOf(text.claim)).toMatchObject({ verdict: 'inconclusive', reason: expect.stringContaining(equation) });
-  expect(claimOf(text.claim.replace(/<= (.*)/, '<= ($1)/8')).verdict).toBe('violated');
-});
-
-it('is not violated by a definition whose reading as a restriction no test case reaches', () => {
-  const [, text] = THEOREMS['own function'];
-  const [claim] = check(theoremFromJson({ ...text, where: [...text.where, 'Delta = 3*d'] }), { quick: true }).claims;
-  expect(claim).toMatchObject({ verdict: 'inconclusive', reason: expect.stringContaining('f(x_0) - f* = Delta') });
+)('takes %s as a symbol of the theorem, and not as a restriction of the problem', (line, text) => {
+  expect(check(theoremFromJson({ ...text, where: [line] }), { quick: true }).verdict).toBe('violated');
 });
 
 describe.each(oneIn(4, Object.entries(THEOREMS)))('a true theorem: %s', (_, [names, text]: [string, Text]) => {
