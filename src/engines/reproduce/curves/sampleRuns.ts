@@ -28,10 +28,16 @@ export interface PlannedRun {
   readonly isApproximate: boolean;
 }
 
+interface RunSample extends Sample {
+  readonly iterate?: Float64Array;
+  /** Set for a peak or a dip between two iterations of the grid. */
+  readonly isExtreme?: boolean;
+}
+
 export interface SampledRuns {
   readonly plan: RunPlan;
   /** The runs at each recorded iteration. The bound is NaN where the claim does not apply. */
-  readonly points: readonly (readonly (Sample & { readonly iterate?: Float64Array })[])[];
+  readonly points: readonly (readonly RunSample[])[];
   /** The statistic that the claim bounds. */
   readonly statistic: Statistic;
   /** The constants and the parameters. */
@@ -81,8 +87,9 @@ export function sampleRuns(planned: PlannedRun, options: SamplingOptions): Sampl
   const monitor = new RunMonitor(planned);
   const theorem = monitor.watch({ ...underTest.theorem, measures: neededMeasures(plan, shared) });
   const prepared = prepare({ ...underTest, theorem }, testCase, 'float64');
-  const stated = claim ?? shared.claim ?? { ...NO_BOUND, left: symbolic(shared.measure!.symbol) };
-  const setup = { underTest, claim: stated, hasBound: claim !== undefined, prepared, meter: monitor.meter };
+  const bounding = claim ?? plan.orderClaim;
+  const stated = bounding ?? shared.claim ?? { ...NO_BOUND, left: symbolic(shared.measure!.symbol) };
+  const setup = { underTest, claim: stated, hasBound: bounding !== undefined, prepared, meter: monitor.meter };
   function record(streams: Streams, run: number, total: () => number) {
     monitor.progress = (k) => report(`run ${run + 1}`, (run + k / T) / total());
     const iterates = new Map<number, Float64Array | undefined>();
@@ -101,9 +108,9 @@ export function sampleRuns(planned: PlannedRun, options: SamplingOptions): Sampl
   return { plan, points, statistic, scope, visited: monitor.visited, calls: monitor.meter.calls, isRandom };
 }
 
-function neededMeasures({ underTest, claim, toGap }: RunPlan, shared: SharedMeasure): readonly Measure[] {
+function neededMeasures({ underTest, claim, orderClaim, toGap }: RunPlan, shared: SharedMeasure): readonly Measure[] {
   const { measures } = underTest.theorem;
-  if (!claim && !shared.claim) return [shared.measure];
+  if (!claim && !orderClaim && !shared.claim) return [shared.measure];
   return toGap ? [...measures, { ...shared.measure!, symbol: CONVERTED }] : measures;
 }
 

@@ -29,7 +29,9 @@ export interface RunPlan {
   readonly testCase: TestCase;
   /** The claim that bounds the measure in this run. */
   readonly claim?: Claim;
-  /** Why there is none. */
+  /** In its place: a claim with an unspecified constant, whose right side is the argument of O(...). */
+  readonly orderClaim?: Claim;
+  /** Why there is no bound. */
   readonly reason?: string;
   /** Converts the bound of the claim to one on the gap, if the claim is about the distance. */
   readonly toGap?: (bound: number) => number;
@@ -46,6 +48,7 @@ export interface RunPlan {
 /** Returns the fields with which a plan gives up its claim. */
 export const withoutClaim = ({ claim }: RunPlan) => ({
   claim: undefined,
+  orderClaim: undefined,
   toGap: undefined,
   hadClaim: claim !== undefined,
 });
@@ -75,7 +78,7 @@ export function planRun(
   only?: Claim,
 ): RunPlan {
   const { theorem } = original;
-  const isStandalone = theorem.claims.length === 0;
+  const isStandalone = theorem.claims.length + rateClaims(theorem).length === 0;
   const needed = neededParts(original, problem);
   const instance = isStandalone ? problem : needed;
   const run = isStandalone ? planMethod(original, instance, T) : planTheorem(original, instance, T, shared, only);
@@ -84,6 +87,8 @@ export function planRun(
   const isTuned = original.mentioned.has('T') || Object.keys(run.underTest.theorem.parameters).some(isFree);
   return { ...run, isTuned, isGossip: needed.network !== undefined };
 }
+
+const UNSPECIFIED = 'the constant of the bound is unspecified';
 
 function planTheorem(
   original: TheoremUnderTest,
@@ -106,7 +111,7 @@ function planTheorem(
     else if (!relevant.includes(claim))
       return { underTest, testCase, reason: reason ?? `the theorem bounds "${leftSideTitle(theorem, claim)}" instead` };
     else if (!theorem.claims.includes(claim))
-      return { underTest, testCase, reason: 'the constant of the bound is unspecified' };
+      return { underTest, testCase, orderClaim: exponent ? undefined : claim, reason: UNSPECIFIED };
     else
       return { underTest, testCase, claim, toGap: exponent ? (bound) => (L! / 2) * pow(bound, exponent) : undefined };
   }

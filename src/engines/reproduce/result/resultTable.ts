@@ -21,7 +21,10 @@ export interface CurvePoint {
   readonly bound: number | null;
 }
 
-/** One row of the table. It has a further column for each parameter, which is null for a curve without it. */
+/**
+ * One row of the table. It has a further column for each parameter, which is null for a curve without it. If `run` has
+ * a claim with an unspecified constant, the column `order` has the argument of its O(...).
+ */
 export interface ResultRow extends CurvePoint {
   readonly curve: string;
   /** The id of the theorem, or the title of a method without one. */
@@ -129,6 +132,8 @@ export interface MeasuredCurve extends Partial<CurveSummary>, Pick<ResultRow, 'p
   readonly theorem: string;
   readonly points: readonly (Partial<CurvePoint> & {
     readonly x: number;
+    /** For a claim with an unspecified constant: the argument of its O(...). It becomes the column `order`. */
+    readonly order?: number;
     readonly cost?: Cost;
     /** A sweep may change the noise of the curve. */
     readonly noise?: string;
@@ -160,12 +165,22 @@ export function tabulate(draft: TableDraft): TableWithIterates {
   const { variable, measure, seed, curves: given, ...heading } = draft;
   const all = given.map((curve) => ({ role: 'method' as const, variable, ...curve }));
   const names = new Set(all.flatMap(({ points }) => points.flatMap(({ parameters = {} }) => Object.keys(parameters))));
+  const hasOrder = all.some(({ points }) => points.some(({ order }) => order !== undefined));
   const rows = all.flatMap(({ name, theorem, role, variable, problem, noise: ofCurve, runs, points }) =>
-    points.map(({ x, value, low, high, bound, cost, parameters, noise = ofCurve }): ResultRow => {
+    points.map(({ x, value, low, high, bound, order, cost, parameters, noise = ofCurve }): ResultRow => {
       const position = { curve: name, theorem, role, variable, x, measure };
       const numbers = { value: finite(value), low: finite(low), high: finite(high), bound: finite(bound) };
       const costs = Object.fromEntries(COSTS.map((unit) => [unit, finite(cost?.[unit])]));
-      const row = { ...position, ...numbers, problem, noise, runs, seed, ...costs };
+      const row = {
+        ...position,
+        ...numbers,
+        ...(hasOrder && { order: finite(order) }),
+        problem,
+        noise,
+        runs,
+        seed,
+        ...costs,
+      };
       const columns = [...names].map((symbol) => [symbol in row ? `${symbol}_` : symbol, finite(parameters?.[symbol])]);
       return { ...row, ...Object.fromEntries(columns) };
     }),
