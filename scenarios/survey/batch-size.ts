@@ -7,6 +7,7 @@ const NOISE_SCALE = 16;
 
 export default {
   name: 'Batch size',
+  alsoCalled: ['critical batch size'],
   group: 'Training',
   rank: 340,
   theorems: [{ theorem: 'sgd/critical-batch-size' }],

@@ -51,6 +51,7 @@ const distillation = ({ width }: NetworkSize): Finding => ({
 
 export default {
   name: 'Distillation',
+  alsoCalled: ['knowledge distillation', 'teacher student'],
   group: 'Networks',
   rank: 320,
   theorems: [{ theorem: 'model-compression/distillation-linear-student-projection' }],

@@ -77,6 +77,7 @@ const orthogonalStart = ({ depth }: NetworkSize): Finding => ({
 
 export default {
   name: 'Dynamical isometry',
+  alsoCalled: ['orthogonal initialization'],
   group: 'Networks',
   rank: 232,
   theorems: [

@@ -6,6 +6,7 @@ import { logGrid } from './shared/sweeps.ts';
 
 export default {
   name: 'Exploding gradients',
+  alsoCalled: ['gradient clipping'],
   group: 'Networks',
   rank: 215,
   theorems: [

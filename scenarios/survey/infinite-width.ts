@@ -150,6 +150,7 @@ const linearRate = ({ width }: NetworkSize): Finding => ({
 
 export default {
   name: 'Infinite width',
+  alsoCalled: ['NTK', 'mean field', 'wide networks'],
   group: 'Networks',
   rank: 250,
   theorems: [

@@ -73,6 +73,7 @@ const localMinima = ({ width }: NetworkSize): Finding => ({
 
 export default {
   name: 'Local minima',
+  alsoCalled: ['loss landscape', 'loss surface'],
   group: 'Networks',
   rank: 260,
   theorems: [

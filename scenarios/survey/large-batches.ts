@@ -6,6 +6,7 @@ import { noise } from './shared/problems.ts';
 
 export default {
   name: 'Large batches',
+  alsoCalled: ['linear scaling rule'],
   group: 'Training',
   rank: 345,
   theorems: [

@@ -32,7 +32,7 @@ export default {
     explanation:
       'Worker $i$ of $n$ has the iterate $x^i$ and the stochastic gradient $g_i$, and $\\eta$ is the step ' +
       'size. The results $y^i$ of the local steps are averaged every $H$ iterations. Each worker has its own ' +
-      'loss, unless the cell says iid. In the strongly convex cell, the step size decays.',
+      'loss, unless the cell says iid. In the strongly convex cell, the step size decays. The iid theorems write $M$ for $n$, and all count the rounds in $r_k$.',
   },
   cells: {
     'strongly-convex': {

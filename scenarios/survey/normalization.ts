@@ -105,6 +105,7 @@ const normalization = ({ width }: NetworkSize): Finding => ({
 
 export default {
   name: 'Normalization',
+  alsoCalled: ['batch normalization', 'layer normalization'],
   group: 'Networks',
   rank: 240,
   theorems: [

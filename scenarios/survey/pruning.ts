@@ -81,6 +81,7 @@ const pruning = ({ width }: NetworkSize): Finding => ({
 
 export default {
   name: 'Pruning',
+  alsoCalled: ['sparsity'],
   group: 'Networks',
   rank: 290,
   theorems: [{ theorem: 'model-compression/pruning-network-perturbation-bound', after: 'neyshabur2018' }],

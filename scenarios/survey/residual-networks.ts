@@ -5,6 +5,7 @@ import { tabulate } from 'boundlab/math';
 
 export default {
   name: 'Residual networks',
+  alsoCalled: ['ResNet', 'skip connections'],
   group: 'Networks',
   rank: 234,
   theorems: [

@@ -5,6 +5,7 @@ import { worstCaseInstanceFor } from 'boundlab/scenarios';
 
 export default {
   name: 'Schedules',
+  alsoCalled: ['learning rate schedule', 'warmup'],
   group: 'Training',
   rank: 350,
   theorems: [

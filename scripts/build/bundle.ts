@@ -215,20 +215,28 @@ writeFileSync(
   ]),
 );
 
-/** The page has the citations already, and nothing in its worker reads them. */
-const withoutBibliography: Plugin = {
-  name: 'without-bibliography',
+/** A field of a theorem whose value is only prose: string literals, joined by plus signs. */
+const PROSE_FIELD = /^ {2}(?:summary|notes|proofIdea):(?:\s+(?:'(?:[^'\\]|\\.)*'|"(?:[^"\\]|\\.)*")(?: \+)?)+,$/gm;
+
+/** The page has the citations and the prose of the theorems already, and nothing in its worker reads them. */
+const withoutProse: Plugin = {
+  name: 'without-prose',
   setup(plugin) {
     plugin.onLoad({ filter: /theorems.bibliography\.generated\.ts$/ }, () => ({
       contents: 'export const works = {};',
     }));
+    plugin.onLoad({ filter: /\.ts$/ }, ({ path }) =>
+      path.startsWith(join(root, 'theorems'))
+        ? { contents: readFileSync(path, 'utf8').replace(PROSE_FIELD, ''), loader: 'ts' }
+        : undefined,
+    );
   },
 };
 
 /** Bundles the engine as a single script for the web worker of the handbook page. */
 await bundle('worker', {
   entryPoints: { 'report/worker': 'src/web/worker.ts' },
-  plugins: [withoutBibliography],
+  plugins: [withoutProse],
   outdir: 'dist',
   minify: true,
   format: 'iife',

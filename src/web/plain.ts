@@ -1,7 +1,15 @@
 /** Renders theorems as static HTML for readers without JavaScript, search engines and link previews. */
 
 import { escaped } from '../common/escaped.ts';
-import type { ReportData, StatementEntry, TheoremEntry, TheoremSummary } from './data/data.ts';
+import {
+  falseClaimOf,
+  headClaimOf,
+  inlineMath,
+  type ReportData,
+  type StatementEntry,
+  type TheoremEntry,
+  type TheoremSummary,
+} from './data/data.ts';
 
 const TRUTH: Readonly<Partial<Record<TheoremSummary['state'], string>>> = {
   holds: 'No counterexample found.',
@@ -12,8 +20,9 @@ const TRUTH: Readonly<Partial<Record<TheoremSummary['state'], string>>> = {
 const sentence = (text: string): string => text.replace(/[.?!]?$/, (end) => end || '.');
 
 /** A theorem in a line or two, without formulas. */
-export function summaryOf({ summary, title, state, isProved, claim }: TheoremSummary): string {
-  const breaks = claim.breaks[0]?.label;
+export function summaryOf(theorem: TheoremSummary): string {
+  const { summary, title, state, isProved } = theorem;
+  const breaks = headClaimOf(theorem).breaks[0]?.label;
   return [
     sentence(summary ?? title),
     isProved ? 'Proved.' : TRUTH[state],
@@ -24,9 +33,11 @@ export function summaryOf({ summary, title, state, isProved, claim }: TheoremSum
 }
 
 /** Renders a list item for the static site, with typeset formulas and a link to the theorem's page. */
-export function linkedItem({ id, title, summary, math, refuted }: TheoremSummary): string {
+export function linkedItem(theorem: TheoremSummary): string {
+  const { id, title, summary } = theorem;
+  const refuted = falseClaimOf(theorem);
   const link = `<a href="theorem/${id}.html">${escaped(summary ?? title)}</a>`;
-  return `${link} ${escaped(title)}: ${math}${refuted ? ` Known false claim: <s>${refuted}</s>` : ''}`;
+  return `${link} ${escaped(title)}: ${inlineMath(headClaimOf(theorem))}${refuted ? ` Known false claim: <s>${inlineMath(refuted)}</s>` : ''}`;
 }
 
 /**

@@ -22,11 +22,13 @@ function listedWith(id: string, ratios: number[]) {
 }
 
 it('lists a formula with its own tightness, although another claim is tighter', () => {
-  const { claim } = listedWith('adam/nonconvex-momentum', [0.125, 1]);
+  const [claim] = listedWith('adam/nonconvex-momentum', [0.125, 1]).claims;
   expect(tightnessLabel(claim, undefined)).toBe('within a factor 8');
 });
 
 it('gives a claim only its own ablations', () => {
-  const labels = [0, 1].map((index) => breaksLabel(claimRecord(library.theorems[ID], index, undefined)));
+  const labels = [0, 1].map((index) =>
+    breaksLabel(claimRecord({ theorem: library.theorems[ID], library }, index, undefined)),
+  );
   expect(labels).toEqual(['without uniform sampling', undefined]);
 });

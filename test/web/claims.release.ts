@@ -76,30 +76,6 @@ describe.skipIf(!browser)('the labels of the survey’s page', () => {
 
   it('has at most 6 MB', () => expect(statSync(file).size).toBeLessThanOrEqual(6e6));
 
-  it('labels each result of the search as the page of its claim does', async () => {
-    const rows = new Map<string, string[]>();
-    for (const noise of ['exact', 'noisy']) {
-      await go(`#/search?noise=${noise}`, '.theorems');
-      while (await page.locator('#find .more').count()) await page.locator('#find .more button').click();
-      const cells = await page
-        .locator('.theorems tbody tr')
-        .evaluateAll((all) =>
-          all.map((row) => [
-            row.querySelector('a')!.getAttribute('href')!,
-            row.querySelector('.tight span')!.textContent!,
-            row.lastElementChild!.textContent!,
-          ]),
-        );
-      for (const [link, ...labels] of cells) rows.set(link, labels.map(lower));
-    }
-    expect(rows.size).toBeGreaterThan(190);
-    for (const [link, [tightness, breaks]] of rows) {
-      await visit(link);
-      if (await page.locator('.claim.false-claim').count()) continue;
-      expect.soft((await answers()).slice(1), link).toEqual([tightness, breaks || 'no example yet']);
-    }
-  });
-
   it('gives each cell the evidence, the looseness and the author of its page and of its row', async () => {
     await go('#/', '#all');
     const cells = await page.locator('a.cell').evaluateAll((all) =>

@@ -583,7 +583,7 @@ describe.skipIf(!browser)('the search field', () => {
       await page.keyboard.press('Enter');
       await page.locator('.search-page #find[aria-busy=false]').waitFor();
       const found = await page.evaluate<string[]>(
-        "[...document.querySelectorAll('.theorems .name')].map(({ hash }) => hash)",
+        "[...document.querySelectorAll('.theorems .name')].map(({ hash }) => hash.split('?')[0])",
       );
       expect(found.slice(0, 3), typed).toContain(`#/theorem/${id}`);
     }

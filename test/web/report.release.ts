@@ -6,7 +6,7 @@ import { conjuncts } from '../../src/language/ir/traverse.ts';
 import { formulaText } from '../../src/language/print/formula.ts';
 import { prose } from '../../src/output/statement/prose.ts';
 import { reportData, theoremEntries } from '../../src/web/data/assemble.ts';
-import { firstClaim } from '../../src/web/data/data.ts';
+import { firstClaim, inlineMath } from '../../src/web/data/data.ts';
 import { restoreParts, shareParts } from '../../src/web/data/sharedParts.ts';
 import { jsonText, reportHtml, scriptText } from '../../src/web/html.ts';
 import { unpackRecords } from '../../src/web/packing.ts';
@@ -39,8 +39,8 @@ const bytes = (value: unknown): number => Buffer.byteLength(JSON.stringify(value
 describe('reportData', () => {
   it('lists every theorem with its summary, its bound as MathML, and its area', () => {
     expect(whole.theorems.map(({ id }) => id).toSorted()).toEqual(ids.toSorted());
-    for (const { math, area, title } of whole.theorems) {
-      expect(math, title).toMatch(/^<math.*<\/math>$/s);
+    for (const { claims, area, title } of whole.theorems) {
+      expect(inlineMath(claims[0]), title).toMatch(/^<math.*<\/math>$/s);
       expect(whole.areas.map(({ key }) => key)).toContain(area);
     }
   });
@@ -100,10 +100,10 @@ describe('theoremEntries', () => {
 
   it('shows a theorem without a verdict as not checked, and a known false claim with its counterexample', () => {
     expect(entryOf('gd/pl-linear')).toMatchObject({ state: 'not checked', verdict: undefined });
-    const { state, refutation } = entryOf('momentum/heavy-ball-counterexample');
+    const { state, refutation, commands } = entryOf('momentum/heavy-ball-counterexample');
     expect(state).toBe('refuted');
-    expect(refutation!.ratio).toBeGreaterThan(1);
-    expect(refutation!.command).toMatch(/^boundlab replay momentum\/heavy-ball-counterexample /);
+    expect(Number(refutation!.measured)).toBeGreaterThan(Number(refutation!.bound));
+    expect(commands[0]).toMatch(/^boundlab replay momentum\/heavy-ball-counterexample /);
     // The page opens on the true claim.
     const opening = openingOf('momentum/heavy-ball-counterexample');
     expect(opening).toMatchObject({ claim: 0, reading: { worst: expect.anything() } });

@@ -6,6 +6,8 @@ import { axis, frame, themeOf } from './theme.ts';
 /** One method on one data set, from one initial point. */
 export interface NetworkRow {
   readonly method: string;
+  readonly data: string;
+  readonly seed: number;
   /** The squared gradient norm at the initial point, and both sides of the theorem's claim at the end. */
   readonly initial: number;
   readonly measured: number;

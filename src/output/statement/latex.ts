@@ -4,7 +4,7 @@ import { latexText } from '../../common/latexText.ts';
 import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.ts';
 import { idOf } from '../../model/library/loadTheorem.ts';
 import { wholeLatex } from './claimTerms.ts';
-import { creditOf } from './credit.ts';
+import { creditOf, type Objection } from './credit.ts';
 import { mapText, textOf, words } from './pieces.ts';
 import { type Stated, typesetTheorem } from './typesetTheorem.ts';
 
@@ -13,14 +13,10 @@ const withFormulas = (text: string): string => mapText(text, latexText, (latex) 
 /** A claim with more characters than this has two lines. */
 const MAX_CLAIM_LENGTH = 220;
 
-/**
- * Only a theorem is in the environment `theorem`. A conjecture or a false claim says so in its first words.
- *
- * @param isRefuted - Whether a check has found a counterexample.
- */
-export function theoremLatex(stated: Stated, claim: Claim | WorstCaseClaim, isRefuted = false): string {
+/** Only a theorem is in the environment `theorem`. A conjecture or a false claim says so in its first words. */
+export function theoremLatex(stated: Stated, claim: Claim | WorstCaseClaim, objection?: Objection): string {
   const { opening, rule, premise, terms, closing, where, remarks, limits } = typesetTheorem(stated, claim);
-  const { kind, text } = creditOf(stated, claim, isRefuted);
+  const { kind, text } = creditOf(stated, claim, objection);
   const id = idOf(stated.theorem);
   // In the reader's own paper, "ours" alone would mean the reader's.
   const credit = latexText(text.replace(/^ours/, 'ours (boundlab)'));

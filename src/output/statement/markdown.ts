@@ -7,7 +7,7 @@ import { escaped } from '../../common/escaped.ts';
 import type { Claim, WorstCaseClaim } from '../../model/definitions/claim.ts';
 import { allClaims } from '../../model/definitions/theorem.ts';
 import { wholeLatex } from './claimTerms.ts';
-import { creditOf, standingText } from './credit.ts';
+import { creditOf } from './credit.ts';
 import { mapText, textOf, words } from './pieces.ts';
 import { type Stated, typesetTheorem } from './typesetTheorem.ts';
 
@@ -37,8 +37,7 @@ function claimMarkdown(stated: Stated, claim: Claim | WorstCaseClaim, showsRule:
   const lines = `$$\\begin{gathered} ${rows.join(' \\\\ ')} \\end{gathered}$$`;
   const before = withFormulas(textOf(opening));
   const after = withFormulas(textOf(premise));
-  const standing = standingText(stated, claim);
-  const { kind, text } = creditOf(stated, claim);
+  const { kind, text, inFull } = creditOf(stated, claim);
   const entries = where.map(({ latex, description }) =>
     withFormulas(`- $${latex}$${description && `: ${description}`}`),
   );
@@ -58,7 +57,7 @@ function claimMarkdown(stated: Stated, claim: Claim | WorstCaseClaim, showsRule:
     entries.join('\n'),
     withFormulas(remarks),
     limits && `*${withFormulas(limits)}*`,
-    standing && plain(`This claim is ${standing}.`),
+    inFull && plain(`This claim is ${inFull}.`),
   ]);
 }
 

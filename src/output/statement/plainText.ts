@@ -7,7 +7,7 @@ import { contains, isQuery } from '../../language/ir/traverse.ts';
 import { formulasOf, partsOfKind } from '../../model/definitions/parts.ts';
 import { allClaims } from '../../model/definitions/theorem.ts';
 import { printReading } from '../../model/reader/parts/reading.ts';
-import { creditOf, standingText } from './credit.ts';
+import { creditOf } from './credit.ts';
 import { hasNoise } from './displayedParts.ts';
 import { type Stated, typesetTheorem } from './typesetTheorem.ts';
 
@@ -29,7 +29,8 @@ export function claimTexts(stated: Stated): ClaimText[] {
     const own = all.filter((part) => part.kind === 'claim' || ('isOfClaim' in part && part.isOfClaim));
     const missing = partsOfKind(all, 'definition').filter(({ text }) => !shown.includes(text));
     const isFalse = 'expected' in claim && claim.expected === 'violated';
-    const standing = isFalse ? `false, ${creditOf(stated, claim).text}` : standingText(stated, claim);
+    const { text, inFull } = creditOf(stated, claim);
+    const standing = isFalse ? `false, ${text}` : inFull;
     const remarks = [
       ...printReading(missing).map(asWritten),
       claim.summary,

@@ -3,6 +3,13 @@
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 
+/** A part of the track, between two positions in [0, 1]. */
+export interface Zone {
+  readonly from: number;
+  readonly to: number;
+  readonly kind: 'covered' | 'violated';
+}
+
 interface Props {
   readonly label: ComponentChildren;
   readonly value: number;
@@ -12,10 +19,8 @@ interface Props {
   /** The value as it is displayed. `ariaValue` is the same for screen readers. */
   readonly valueLabel: ComponentChildren;
   readonly ariaValue: string;
-  /**
-   * Two positions in [0, 1]. The bound is proved up to the first, still true up to the second, and violated beyond it.
-   */
-  readonly zones?: readonly [number, number];
+  /** An earlier zone covers a later one. Between them, the bound is not claimed, and no violation was seen. */
+  readonly track?: readonly Zone[];
   readonly isViolated?: boolean;
   readonly set: (value: number) => void;
   /** Called when the user releases the slider, whereas `set` is called during the drag. */
@@ -30,17 +35,20 @@ const ARROWS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowUp: 1, Ar
 export const thumbAt = (fraction: number): string =>
   fraction >= 1 ? '100%' : `calc(.875rem + (100% - 1.75rem) * ${fraction})`;
 
+const gradientOf = ({ from, to, kind }: Zone): string =>
+  `linear-gradient(to right, #0000 ${from > 0.001 ? thumbAt(from) : 0}, var(--${kind}) 0 ${thumbAt(to)}, #0000 0)`;
+
 export function Slider(props: Props) {
-  const { label, value, min, max, step, valueLabel, ariaValue, zones, isViolated, set, rest, nudge } = props;
+  const { label, value, min, max, step, valueLabel, ariaValue, track, isViolated, set, rest, nudge } = props;
   const id = useId();
-  const name = ['slider', ...(zones ? [] : ['plain']), ...(isViolated ? ['broken'] : [])].join(' ');
+  const name = ['slider', ...(track ? [] : ['plain']), ...(isViolated ? ['broken'] : [])].join(' ');
   return (
     <div class="turn">
       <div class="say">
         <label for={id}>{label}</label>
         <output for={id}>{valueLabel}</output>
       </div>
-      <div class={name} style={zones && { '--a': thumbAt(zones[0]), '--b': thumbAt(zones[1]) }}>
+      <div class={name} style={track?.length ? { '--zones': track.map(gradientOf).join() } : undefined}>
         <input
           id={id}
           type="range"

@@ -4,7 +4,10 @@ import type { ClaimRecord, RateEntry } from '../data/data.ts';
 import { numberText } from './figure/scale.ts';
 import { ATTAINED, isEquality, tightText } from './phrases.ts';
 
-/** Answers for the measured curve. Two linear rates always drift apart, so their ratio is no answer. */
+/**
+ * Says how far the measured curve ends below its bound. For two linear rates, such as 0.9^k and 0.91^k, that ratio
+ * grows with k and says nothing.
+ */
 function curveText(rate: RateEntry | undefined): string | undefined {
   const { measured, bound } = rate?.points.at(-1) ?? {};
   if (!rate || !measured || !bound || rate.boundLabel) return undefined;
@@ -17,9 +20,9 @@ function curveText(rate: RateEntry | undefined): string | undefined {
 /** Tests whether the exact worst case is clearly on the safe side of the bound for some parameters. */
 export const exceedsWorstCase = ({ overWorstCase = 1 }: ClaimRecord): boolean => !(overWorstCase < 1.001);
 
-/** Returns the rate that was measured for this very claim. */
-export const rateOf = (rates: readonly RateEntry[], id: string, { index }: ClaimRecord): RateEntry | undefined =>
-  rates.find((rate) => rate.id === id && rate.claim === index);
+/** Returns the rate that was measured for this very claim, in the given cell if there is one. */
+export const rateOf = (rates: readonly RateEntry[], id: string, { index }: ClaimRecord, place?: string) =>
+  rates.find((rate) => rate.id === id && rate.claim === index && (!place || !rate.place || rate.place === place));
 
 /** Says in a few words how tight a claim is. */
 export function tightnessLabel(claim: ClaimRecord, rate: RateEntry | undefined): string {

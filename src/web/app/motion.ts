@@ -10,6 +10,8 @@ export function isStill(): boolean {
 export interface Motion {
   /** Calls `tick` on every frame with the milliseconds since the start, until it returns false. */
   run(tick: (elapsed: number) => boolean): void;
+  /** Moves a marker from the iteration 0 to `end`, at the speed for a run of that many `steps`. */
+  play(end: number, move: (k: number) => void, steps?: number): void;
   stop(): void;
 }
 
@@ -26,6 +28,13 @@ function newMotion(): Motion {
   const stop = (): void => cancelAnimationFrame(frame);
   return {
     stop,
+    play(end, move, steps = end) {
+      this.run((elapsed) => {
+        const k = isStill() ? end : Math.min(end, elapsed / stepTime(steps));
+        move(k);
+        return k < end;
+      });
+    },
     run(tick) {
       stop();
       let began: number | undefined;
@@ -39,6 +48,6 @@ function newMotion(): Motion {
 }
 
 /** Returns the milliseconds per iteration, so that short runs can be followed and long ones end soon. */
-export function stepTime(steps: number): number {
+function stepTime(steps: number): number {
   return Math.max(30, Math.min(230, 2600 / Math.max(1, steps)));
 }

@@ -13,8 +13,10 @@ export function roundedPicture<P extends Picture>(picture: P): P {
   return picture.kind === 'plane' ? { ...short, values: withDigits(picture.values, 3) } : short;
 }
 
-/** Rounds every number of JSON data to significant digits. */
+/**
+ * Rounds the numbers of JSON data to significant digits. An integer abscissa `x`, such as 131072 steps, stays exact.
+ */
 export const withDigits = <Data>(data: Data, digits: number): Data =>
-  JSON.parse(JSON.stringify(data), (_, value) =>
-    typeof value === 'number' ? Number(value.toPrecision(digits)) : value,
+  JSON.parse(JSON.stringify(data), (key, value) =>
+    typeof value === 'number' && !(key === 'x' && Number.isInteger(value)) ? Number(value.toPrecision(digits)) : value,
   );

@@ -5,7 +5,7 @@
  * shareParts({ claims: [{ rule: ['x'] }, { rule: ['x'] }] }); // { claims: [{ rule: ['x'] }, { rule: 0 }] }
  */
 
-import type { ClaimEntry } from './data.ts';
+import type { ClaimEntry, TheoremSummary } from './data.ts';
 
 const PARTS = ['opening', 'rule', 'derivation'] as const;
 type Part = (typeof PARTS)[number];
@@ -24,6 +24,24 @@ export function shareParts<Entry extends { readonly claims: readonly Parts[] }>(
   }
   return { ...entry, claims };
 }
+
+const without = (record: object, known: object = {}): object =>
+  Object.fromEntries(Object.entries(record).filter(([field]) => !Object.hasOwn(known, field)));
+
+const listedClaim = ({ claims }: TheoremSummary, i: number) => claims.find(({ index }) => index === i);
+
+/** Removes what the lists of the page have already, so that the single file stores the record of a claim once. */
+export const withoutSummary = (entry: StoredEntry, summary: TheoremSummary): StoredEntry => ({
+  ...without(entry, summary),
+  claims: entry.claims.map((claim, i) => without(claim, listedClaim(summary, i))),
+});
+
+/** Undoes `withoutSummary`. */
+export const withSummary = (rest: StoredEntry, summary: TheoremSummary): StoredEntry => ({
+  ...summary,
+  ...rest,
+  claims: rest.claims.map((claim, i) => ({ ...listedClaim(summary, i), ...claim })),
+});
 
 /** Undoes `shareParts`. */
 export function restoreParts<Entry extends StoredEntry>(entry: Entry): Entry {

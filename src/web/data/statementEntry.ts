@@ -4,7 +4,7 @@ import { mathml } from '../../common/mathml.ts';
 import type { Piece } from '../../output/statement/pieces.ts';
 import { prose } from '../../output/statement/prose.ts';
 import type { TypesetTheorem } from '../../output/statement/typesetTheorem.ts';
-import type { SentenceEntry, StatementEntry } from './data.ts';
+import type { SentenceEntry, StatementEntry, TermEntry } from './data.ts';
 import { typesetText } from './typesetText.ts';
 
 /** Moves a comma or a period into the piece of the formula before it, so that it cannot start a line. */
@@ -13,6 +13,9 @@ function withTiedPunctuation(pieces: readonly Piece[]): Piece[] {
     (pieces[i]?.text.endsWith('$') && /^[.,]/.exec(pieces[i + 1]?.text ?? '')?.[0]) || '';
   return pieces.map((piece, i) => ({ ...piece, text: piece.text.slice(signAfter(i - 1).length) + signAfter(i) }));
 }
+
+export const termEntries = ({ terms }: Pick<TypesetTheorem, 'terms'>): TermEntry[] =>
+  terms.map(({ latex, summary }) => ({ math: mathml(latex, { display: true }), summary: summary && prose(summary) }));
 
 /** @param ablationOf - Finds the ablation that removes a piece of a sentence. */
 export function statementEntry(
@@ -27,10 +30,7 @@ export function statementEntry(
     opening: sentence(opening),
     rule: rule.map((line) => mathml(line)),
     premise: sentence(premise),
-    terms: terms.map(({ latex, summary }) => ({
-      math: mathml(latex, { display: true }),
-      summary: summary && prose(summary),
-    })),
+    terms: termEntries({ terms }),
     closing: typesetText([closing, where.length > 0 && 'where'].filter(Boolean).join(', ')),
     where: where.map(({ latex, description }) => ({ math: mathml(latex), description: typesetText(description) })),
     remarks: typesetText(remarks),

@@ -18,7 +18,6 @@ import type { Question } from '../../engines/inference/query.ts';
 import { rangeText } from '../../engines/inference/validity.ts';
 import { type Observation, worstValue } from '../../engines/inference/values.ts';
 import { leftSideTitle } from '../../engines/reproduce/plan/sharedMeasure.ts';
-import { DEFAULT_NOTATION } from '../../language/check/prelude.ts';
 import { partsOfKind } from '../../model/definitions/parts.ts';
 import { allClaims } from '../../model/definitions/theorem.ts';
 import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
@@ -28,10 +27,11 @@ import { theoremLatex } from '../../output/statement/latex.ts';
 import { prose } from '../../output/statement/prose.ts';
 import { typesetTheorem } from '../../output/statement/typesetTheorem.ts';
 import { statementEntry } from '../data/statementEntry.ts';
-import { answeredTheorem } from './answeredTheorem.ts';
-import type { AskAnswer, AskFound, AskRequest, Checked, QueryStatement } from './askProtocol.ts';
+import { answeredFile, answeredTheorem, claimAsTyped } from './answeredTheorem.ts';
+import type { AskAnswer, AskFound, AskRequest, Checked, QueryStatement, TheoremForm } from './askProtocol.ts';
 import { attainingCurve } from './attaining.ts';
 import { formError, readForm } from './form.ts';
+import { attempt } from './simulate.ts';
 
 /** The number of iterations that the figure of the worst-case function shows. */
 const FIGURE_STEPS = 6;
@@ -54,11 +54,11 @@ export class QuerySession {
           // The proof is a separate request, so that the page can show the formula first.
           const answered = answerUnknowns(loaded, { proof: false }, control);
           this.lastAnswer = { answered, file };
-          return { ...base, found: presentAnswers(answered) };
+          return { ...base, found: presentAnswers(answered), copies: copiesOf(form, answered) };
         }
         case 'proof': {
           if (this.lastAnswer?.file !== file) return base;
-          return { ...base, ...proveAnswer(this.lastAnswer.answered, control) };
+          return { ...base, ...proveAnswer(form, this.lastAnswer.answered, control) };
         }
       }
     } catch (error) {
@@ -85,19 +85,24 @@ function runCheck(loaded: LoadedTheorem, quick: boolean | undefined, control?: C
   return { ...headline(verdict), verdict: verdict.verdict, report, hasBound: verdict.order === undefined };
 }
 
-function proveAnswer(answered: readonly AnsweredQuestion[], control?: Control): Partial<AskAnswer> {
+function proveAnswer(form: TheoremForm, answered: readonly AnsweredQuestion[], control?: Control): Partial<AskAnswer> {
   const last = answered.at(-1)!;
   const answer = proved(last.question, last.answer, reporter(control));
   const { region, unproved } = answer;
-  if (!region) return { unproved };
-  const stated = answeredTheorem(answered.with(-1, { ...last, answer }));
-  return { region, provedLatex: theoremLatex(stated, stated.theorem.claims[answer.claim]) };
+  return { region, unproved, copies: copiesOf(form, answered.with(-1, { ...last, answer })) };
+}
+
+function copiesOf(form: TheoremForm, answered: readonly AnsweredQuestion[]): AskAnswer['copies'] {
+  const { claim, bound, published } = answered.at(-1)!.answer;
+  const stated = answeredTheorem(answered);
+  const objection = bound === undefined && published?.verdict === 'violated' ? 'refuted' : undefined;
+  return { latex: theoremLatex(stated, stated.theorem.claims[claim], objection), file: answeredFile(form, answered) };
 }
 
 function presentAnswers(answered: readonly AnsweredQuestion[]): AskFound {
   // If the step size was inferred too, the last query has its value substituted.
   const { question, answer } = answered.at(-1)!;
-  const { bound, claim, symbols = {}, published } = answer;
+  const { bound, claim, symbols = {} } = answer;
   const stated = answeredTheorem(answered);
   return {
     ...summarizeAnswer(question, answer),
@@ -108,18 +113,8 @@ function presentAnswers(answered: readonly AnsweredQuestion[]): AskFound {
     formulas: [...new Set(answered.flatMap((each) => answerFormulas(question.underTest, each.answer)))].map((latex) =>
       mathml(latex),
     ),
-    latex: theoremLatex(stated, stated.theorem.claims[claim], bound === undefined && published?.verdict === 'violated'),
   };
 }
-
-/** Replaces the names of measures by the formulas that a user would type. */
-const claimAsTyped = (claim: string, { objective: f, iterate: x } = DEFAULT_NOTATION): string =>
-  claim
-    .replace(/\bgap\b/, `${f}(${x}) - ${f}*`)
-    .replace(/\bdistSquared\b/, `|${x} - ${x}*|^2`)
-    .replace(/\bdist\b/, `|${x} - ${x}*|`)
-    .replace(/\bgradSquared\b/, `|∇${f}(${x})|^2`)
-    .replace(/\bgradNorm\b/, `|∇${f}(${x})|`);
 
 /**
  * Selects worst cases with the same parameters, to be plotted against k. It prefers parameters that violate the bound,
@@ -142,13 +137,10 @@ function worstCaseCurve(question: Question, values: readonly Observation[]): Obs
 }
 
 function tryWorstCase(...args: Parameters<typeof worstValue>): Observation | undefined {
-  try {
+  return attempt(() => {
     const value = worstValue(...args);
     return 'reason' in value ? undefined : value;
-  } catch (error) {
-    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
-    throw error;
-  }
+  });
 }
 
 const parametersText = (at: Observation['at']): string =>
@@ -158,10 +150,7 @@ const parametersText = (at: Observation['at']): string =>
     .join(', ');
 
 /** Summarizes an answer for the page. `published` compares it with a stated bound, and `slack` is bound/worst case. */
-function summarizeAnswer(
-  question: Question,
-  answer: Answer,
-): Omit<AskFound, 'formulas' | 'symbols' | 'latex' | 'measure'> {
+function summarizeAnswer(question: Question, answer: Answer): Omit<AskFound, 'formulas' | 'symbols' | 'measure'> {
   const claim = answer.result && claimAsTyped(answer.result, question.underTest.theorem.notation);
   const { points = 0, tests = 0, why, where, published, status } = answer;
   const curve = worstCaseCurve(question, answer.values);

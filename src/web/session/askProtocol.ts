@@ -59,14 +59,14 @@ export interface Checked extends Headline, Pick<Verdict, 'verdict'> {
 }
 
 export interface AskAnswer {
-  /** The theorem of `found` in LaTeX once more, now that it is proved. */
-  readonly provedLatex?: string;
   readonly kind: 'ask';
   readonly number: number;
   readonly statement?: QueryStatement;
   readonly error?: FormError;
   readonly checked?: Checked;
   readonly found?: AskFound;
+  /** The theorem of `found`, with its proof once there is one. It has no `file` if the form cannot state it. */
+  readonly copies?: { readonly latex: string; readonly file?: string };
   /** The parameters for which the bound is proved for every k. */
   readonly region?: readonly string[];
   readonly unproved?: string;
@@ -88,8 +88,6 @@ export interface AskFound {
   readonly relaxation?: string;
   /** The name of the left side. */
   readonly measure: string;
-  /** The theorem in LaTeX, with the answers in place of each `?`. */
-  readonly latex: string;
   /** A restriction of the formula, such as 'h = 1'. */
   readonly only?: string;
   /** The number of worst cases that the formula matches. `tests` of them were held out from the fit. */

@@ -1,10 +1,9 @@
 /** Finds a Huber function that attains a tight bound, for the figure next to an answer. */
 
-import { seriesOf } from '../../api/experiments/seriesData.ts';
-import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
 import type { TestCase } from '../../model/simulation/setup/testCase.ts';
 import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 import { type Curve, pictureOf } from './picture.ts';
+import { attempt, simulate } from './simulate.ts';
 
 /** A function of one variable that attains the worst case after k iterations, with the run on it. */
 export interface AttainingCurve {
@@ -19,17 +18,15 @@ const ROUNDS = 30;
 
 /** Returns the Huber function or quadratic that attains a bound after k iterations, if there is one. */
 export function attainingCurve(underTest: TheoremUnderTest, k: number): AttainingCurve | undefined {
-  const { id, theorem, library } = underTest;
   const testCaseAt = (kink: number): TestCase => ({
     instance: { objective: { scenario: 'convex/huber', instance: { L: 1, kink, start: 1 } } },
     parameters: { T: k },
   });
   const ratioAt = (kink: number): number => {
-    const { instance, parameters: params } = testCaseAt(kink);
-    const { at, ratio } = seriesOf(id, theorem, library, { instance, params });
-    return ratio[at.indexOf(k)];
+    const { at, ratio, outside } = simulate(underTest, testCaseAt(kink));
+    return outside === undefined ? ratio[at.indexOf(k)] : Number.NaN;
   };
-  try {
+  return attempt(() => {
     let low = 1e-3;
     let high = 1;
     for (let i = 0; i < ROUNDS; i++) {
@@ -41,8 +38,5 @@ export function attainingCurve(underTest: TheoremUnderTest, k: number): Attainin
     const kink = [low, 2].find((candidate) => Math.abs(ratioAt(candidate) - 1) < TOLERANCE);
     const picture = kink === undefined ? undefined : pictureOf(underTest, testCaseAt(kink), 1, false);
     return picture?.kind === 'curve' ? { k, picture } : undefined;
-  } catch (error) {
-    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
-    throw error;
-  }
+  });
 }

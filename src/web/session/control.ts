@@ -10,6 +10,8 @@ interface Labelled {
   readonly label: string;
   /** The meaning of its symbol in this theorem. */
   readonly description?: string;
+  /** Set if the value enters the bound, and has no effect on the run. */
+  readonly isOnlyInBound?: boolean;
 }
 
 /** A number in an interval. A logarithmic scale needs positive ends. */
@@ -20,12 +22,6 @@ export interface Slider extends Labelled {
   readonly max: number;
   readonly scale: 'linear' | 'log';
   readonly isInteger: boolean;
-  /** The values that satisfy the theorem's hypotheses. The slider goes somewhat further. The default is all values. */
-  readonly admissible?: {
-    readonly low: number;
-    readonly high: number;
-    readonly open: { readonly low: boolean; readonly high: boolean };
-  };
 }
 
 /** One of a few values. */

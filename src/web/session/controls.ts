@@ -1,10 +1,12 @@
 /** Builds the controls (sliders) of an interactive figure, and applies the user's settings to its test case. */
 
 import { unicodeSymbol } from '../../common/greek.ts';
-import { compile } from '../../language/ir/formula.ts';
+import { methodSymbols } from '../../engines/reproduce/plan/planRun.ts';
+import { compile, freeSymbols } from '../../language/ir/formula.ts';
+import type { Expr } from '../../language/ir/nodes.ts';
 import { standardSymbol } from '../../language/ir/symbolTable.ts';
 import { formulaText } from '../../language/print/formula.ts';
-import type { ParameterRule, TheoremPresentation } from '../../model/definitions/theorem.ts';
+import type { ParameterRule, Theorem } from '../../model/definitions/theorem.ts';
 import { AXES } from '../../model/problems/assumption.ts';
 import { isOfFamily } from '../../model/simulation/setup/hypotheses.ts';
 import { scenarioNamed } from '../../model/simulation/setup/registry.ts';
@@ -13,47 +15,95 @@ import type { TestCase } from '../../model/simulation/setup/testCase.ts';
 import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 import { floatField } from '../../numerics/spaces/float64.ts';
 import type { Scalar } from '../../numerics/spaces/space.ts';
+import { prose } from '../../output/statement/prose.ts';
 import { shortDescription } from './axisName.ts';
-import type { Control, ControlValues } from './control.ts';
+import { type Control, type ControlValues, widened } from './control.ts';
 import { type InstanceControl, instanceControls } from './instanceControls.ts';
-import { formulaText as withGreekLetters } from './symbols.ts';
 
 /** The largest number of controls of one figure. */
 const MAX_CONTROLS = 8;
 
-/** Returns controls for the parameters and the horizon, and then for the most important numbers of the instance. */
-export function controlsOf(underTest: TheoremUnderTest, testCase: TestCase): Control[] {
-  const run = [...parameterControls(underTest, testCase), ...horizonControl(underTest, testCase)];
-  const instance = partsOf(underTest, testCase).flatMap(({ controls }) => controls);
-  instance.sort((a, b) => a.rank - b.rank);
-  const chosen = instance.slice(0, Math.max(0, MAX_CONTROLS - run.length)).map(({ control }) => control);
-  return [...run, ...partsInOrder(chosen)].map((control) => explained(underTest.theorem, control));
+/** The claim of a figure. An ablation may have changed the method of the `original` theorem. */
+interface Shown {
+  readonly underTest: TheoremUnderTest;
+  readonly claim: number;
+  readonly original: Theorem;
 }
 
-/** Adds the description of its symbol to a control. Keys look like 'parameters.h', 'own width' and 'objective.L'. */
-function explained({ symbolInfo }: TheoremPresentation, control: Control): Control {
+/**
+ * Returns controls for the parameters and the horizon, and then for the most important numbers of the instance. The
+ * `preset` decides which these are, so that no control loses its place while the reader moves one.
+ */
+export function controlsOf(shown: Shown, testCase: TestCase, preset: TestCase): Control[] {
+  const { underTest } = shown;
+  const { isUnused, isInBound } = usesOf(shown);
+  const listControls = (of: TestCase) => ({
+    run: [...parameterControls(underTest, of), ...horizonControl(underTest, of)].flatMap((control) => {
+      const name = control.key.replace('parameters.', '');
+      return isUnused(name) ? (isInBound(name) ? { ...control, isOnlyInBound: true } : []) : control;
+    }),
+    instance: AXES_AND_OWN.flatMap((part) => controlsOfPart(underTest, of, part))
+      .sort((a, b) => a.rank - b.rank)
+      .map(({ control }) => control),
+  });
+  const { run, instance } = listControls(testCase);
+  const first = listControls(preset);
+  const keys = [...new Set([...first.instance, ...instance].map(({ key }) => key))];
+  const chosen = keys.slice(0, Math.max(0, MAX_CONTROLS - run.length));
+  // These exist only for some lengths of a list, so they follow the control of the length.
+  const isOfList = (key: string): number => Number(/ (spread|size)$/.test(key));
+  const ordered = chosen
+    .sort((a, b) => isOfList(a) - isOfList(b))
+    .flatMap((key) => instance.find((control) => control.key === key) ?? []);
+  const byPart = AXES_AND_OWN.flatMap((part) => ordered.filter(({ group }) => group === part));
+  const scope = floatScopeOf(underTest, testCase);
+  return widened([...run, ...byPart], [...first.run, ...first.instance]).map((control) =>
+    explained(underTest.theorem, scope, control),
+  );
+}
+
+/** Finds the parameters that only the original method uses, and those on which the claim depends. */
+function usesOf({ underTest: { theorem }, claim, original }: Shown) {
+  const behind = (symbols: readonly string[]): string[] =>
+    symbols.flatMap((name) => {
+      const rule = theorem.parameters[name];
+      return rule?.kind === 'formula' ? [name, ...behind(freeSymbols(rule.formula))] : name;
+    });
+  const usedBy = (of: Theorem): string[] => (of.method ? behind(methodSymbols(of)) : []);
+  const { left, right } = theorem.claims[claim];
+  const inBound = behind([left, right].flatMap((side) => freeSymbols(side)));
+  return {
+    isUnused: (name: string): boolean =>
+      name in theorem.parameters && usedBy(original).includes(name) && !usedBy(theorem).includes(name),
+    isInBound: (name: string): boolean => inBound.includes(name),
+  };
+}
+
+/**
+ * Names a control by the theorem's symbol and its description. Keys look like 'parameters.h', 'own width' and
+ * 'objective.L'. A field of a scenario is such a symbol if it has that name and that value.
+ */
+function explained({ symbolInfo }: Theorem, scope: Record<string, Scalar>, control: Control): Control {
   const [, part, name, ofList] = /^(\w+)[. ](\w+)(?: (\w+))?$/.exec(control.key) ?? [];
   if (name === undefined || name === 'T') return control;
-  const own = Object.hasOwn(symbolInfo, name) ? symbolInfo[name] : undefined;
-  const isOwn = part === 'parameters' || part === 'own';
+  const isOwn = part === 'parameters' || part === 'own' || Object.is(scope[name], control.value);
+  const own = isOwn && Object.hasOwn(symbolInfo, name) ? symbolInfo[name] : undefined;
   const usual = isOwn && !ofList ? standardSymbol(name, symbolInfo)?.description : undefined;
-  const fullText =
-    (isOwn ? own?.description : undefined) ?? (part === 'parameters' ? undefined : FIELD_DESCRIPTIONS[name]) ?? usual;
+  const fullText = own?.description ?? (part === 'parameters' ? undefined : FIELD_DESCRIPTIONS[name]) ?? usual;
   const description = fullText === name ? undefined : shortDescription(fullText);
   if (ofList) return description ? { ...control, label: `${description} (${ofList})` } : control;
-  if (description === undefined)
-    return control.label.includes(' ') ? control : { ...control, description: unnamed(control.label) };
-  const symbol = isOwn && own?.latex ? singleCharacter(own.latex) : undefined;
-  return { ...control, label: symbol ?? unicodeSymbol(name, isOwn ? own?.latex : undefined), description };
+  if (description === undefined && control.label.includes(' ')) return control;
+  const label = (own?.latex && singleCharacter(own.latex)) || unicodeSymbol(name, own?.latex);
+  const unexplained = isOwn
+    ? `${part === 'parameters' ? 'parameter' : 'constant'} ${label}`
+    : `“${label}” of this example`;
+  return { ...control, label, description: description ?? unexplained };
 }
-
-/** The description of a number that the theorem does not explain. */
-const unnamed = (label: string): string =>
-  label.length > 2 ? `“${label}” of this example` : 'a constant of this example';
 
 /** The descriptions of common fields of instances. */
 const FIELD_DESCRIPTIONS: Readonly<Record<string, string>> = {
   n: 'size of the problem',
+  start: 'initial point',
   L: 'smoothness constant',
   mu: 'least curvature',
   G: 'largest slope',
@@ -86,15 +136,6 @@ export function withControlValues(
 const AXES_AND_OWN = [...AXES, 'own'] as const;
 type Part = (typeof AXES_AND_OWN)[number];
 
-function partsInOrder(controls: readonly Control[]): Control[] {
-  return AXES_AND_OWN.flatMap((part) => controls.filter(({ group }) => group === part));
-}
-
-/** Returns the controls of each component of an instance. */
-function partsOf(underTest: TheoremUnderTest, testCase: TestCase): { part: Part; controls: InstanceControl[] }[] {
-  return AXES_AND_OWN.map((part) => ({ part, controls: controlsOfPart(underTest, testCase, part) }));
-}
-
 function controlsOfPart(underTest: TheoremUnderTest, { instance }: TestCase, part: Part): InstanceControl[] {
   if (part === 'own')
     return underTest.theorem.instance
@@ -102,8 +143,12 @@ function controlsOfPart(underTest: TheoremUnderTest, { instance }: TestCase, par
       : [];
   const located = instance[part];
   if (!located) return [];
-  const { instance: shape } = scenarioNamed(underTest.library, located.scenario, `theorem ${underTest.id}`);
-  return instanceControls(shape, located.instance, { group: part });
+  const { instance: shape, idle } = scenarioNamed(underTest.library, located.scenario, `theorem ${underTest.id}`);
+  const controls = instanceControls(shape, located.instance, { group: part });
+  // The scenario "No noise" has a variance, which only the bound uses.
+  return idle && part === 'noise'
+    ? controls.map((entry) => ({ ...entry, control: { ...entry.control, isOnlyInBound: true } }))
+    : controls;
 }
 
 /** Applies the values one after another. Lengths come first, since the other controls act on the resized lists. */
@@ -117,7 +162,7 @@ function withPartValues(
   for (const { control } of controlsOfPart(underTest, testCase, part)) {
     const value = controlValues[control.key];
     const found =
-      value === undefined
+      typeof value !== typeof control.value
         ? undefined
         : controlsOfPart(underTest, done, part).find((k) => k.control.key === control.key);
     if (found) done = { ...done, instance: withPart(done.instance, part, found.set(value)) };
@@ -153,7 +198,6 @@ function parameterControls(underTest: TheoremUnderTest, testCase: TestCase): Con
         max: Math.max(max, value),
         scale: rule.scale === 'log' && Math.min(min, value) > 0 ? 'log' : 'linear',
         isInteger: rule.isInteger,
-        admissible: { low, high, open: rule.open },
       },
     ];
   });
@@ -181,24 +225,32 @@ function wider({ scale, isInteger }: Range, low: number, high: number): [number,
 }
 
 /** A parameter that a formula computes, unless the test case overrides it. */
-export interface Computed {
+export interface Computed extends Pick<Control, 'isOnlyInBound'> {
   readonly symbol: string;
   readonly formula: string;
   readonly value: number;
 }
 
-export function computedOf(underTest: TheoremUnderTest, testCase: TestCase): Computed[] {
-  const scope = floatScopeOf(underTest, testCase);
-  return Object.entries(underTest.theorem.parameters).flatMap(([name, rule]) => {
-    if (rule.kind !== 'formula' || name in testCase.parameters) return [];
-    return [
-      {
-        symbol: unicodeSymbol(name),
-        formula: withGreekLetters(formulaText(rule.formula, underTest.theorem.notation)),
-        value: floatField.toNumber(scope[name]),
-      },
-    ];
+/** Lists the values that the method gets in place of the theorem's parameters, and then the theorem's own. */
+export function computedOf(shown: Shown, testCase: TestCase): Computed[] {
+  const { parameters, methodArguments, notation } = shown.underTest.theorem;
+  const { isUnused, isInBound } = usesOf(shown);
+  const scope = floatScopeOf(shown.underTest, testCase);
+  const computed = (name: string, formula: Expr, isOnlyInBound?: boolean): Computed => ({
+    symbol: unicodeSymbol(name),
+    formula: prose(formulaText(formula, notation)).replace(/ ?\* ?/g, '·'),
+    value: floatField.toNumber(compile(formula, floatField)(scope)),
+    isOnlyInBound,
   });
+  const replaced = Object.entries(methodArguments).filter(
+    ([name, formula]) => isUnused(name) && freeSymbols(formula).every((symbol) => symbol in scope),
+  );
+  const own = Object.entries(parameters).flatMap(([name, rule]) =>
+    rule.kind !== 'formula' || name in testCase.parameters || (isUnused(name) && !isInBound(name))
+      ? []
+      : computed(name, rule.formula, isUnused(name)),
+  );
+  return [...replaced.map(([name, formula]) => computed(name, formula)), ...own];
 }
 
 function horizonControl({ theorem, mentioned }: TheoremUnderTest, { parameters }: TestCase): Control[] {

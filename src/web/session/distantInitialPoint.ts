@@ -1,12 +1,11 @@
 /** Moves the initial point of a test case away from the minimizer, so that a figure shows convergence. */
 
-import { seriesOf } from '../../api/experiments/seriesData.ts';
 import { maxOf } from '../../common/arrays.ts';
-import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
 import { freeSymbols } from '../../language/ir/formula.ts';
 import { scenarioNamed } from '../../model/simulation/setup/registry.ts';
 import type { TestCase } from '../../model/simulation/setup/testCase.ts';
 import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { attempt, simulate } from './simulate.ts';
 
 /** The ratio of the initial distance to the final one. */
 const DISTANCE_FACTOR = 10;
@@ -26,16 +25,8 @@ export function withDistantStart(
   const start = Array.isArray(data?.start) ? (data.start as readonly number[]) : [];
   const dependsOnStart = freeSymbols(theorem.claims[claim].right).some((name) => name === 'D' || name === 'Delta');
   if (!dependsOnStart || start.length === 0 || start.some((xi) => xi !== 0)) return testCase;
-  const simulate = (testCase: TestCase) =>
-    seriesOf(id, theorem, library, {
-      instance: testCase.instance,
-      params: testCase.parameters,
-      claim,
-      seed,
-      ignoresHypotheses: true,
-      runs: 20,
-    });
-  const { measured } = simulate(testCase);
+  const options = { claim, seed, runs: 20 };
+  const { measured } = simulate(underTest, testCase, options);
   const end = maxOf(measured.values);
   if (measured.values[0] !== 0 || !(end > 0)) return testCase;
   const objective = {
@@ -43,12 +34,10 @@ export function withDistantStart(
     instance: { ...data, start: start.map((_, i) => (i === 0 ? DISTANCE_FACTOR * Math.sqrt(end) : 0)) },
   };
   const moved = { ...testCase, instance: { ...testCase.instance, objective } };
-  try {
+  // Some scenarios do not allow such a distant initial point.
+  const series = attempt(() => {
     scenarioNamed(library, objective.scenario, `theorem ${id}`).instance.check(objective.instance, 'start', {});
-    return simulate(moved).violated.includes(true) ? testCase : moved;
-  } catch (error) {
-    // Some scenarios do not allow such a distant initial point.
-    if (error instanceof BoundlabError || error instanceof UnsupportedError) return testCase;
-    throw error;
-  }
+    return simulate(underTest, moved, options);
+  });
+  return series && !series.violated.includes(true) ? moved : testCase;
 }

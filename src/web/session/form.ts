@@ -4,6 +4,7 @@ import { builtinRegistry } from '../../api/builtinRegistry.ts';
 import { formatTheoremFile, theoremFromJson, UNTITLED_ID } from '../../api/theoremJson.ts';
 import { BoundlabError, type UnsupportedError } from '../../common/errors.ts';
 import { splitFormulas } from '../../language/syntax/pasted.ts';
+import type { Proof } from '../../model/definitions/proof.ts';
 import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
 import { requirementsOf } from '../../model/simulation/setup/registry.ts';
 import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
@@ -14,12 +15,13 @@ import { FIELDS, type FormError, type TheoremForm } from './askProtocol.ts';
  *
  * @throws {@link BoundlabError} if a field is invalid.
  */
-export function readForm(form: TheoremForm): { loaded: LoadedTheorem; file: string } {
+export function readForm(form: TheoremForm, proof?: Proof): { loaded: LoadedTheorem; file: string } {
   const json = {
     assumes: splitFormulas(form.assumes),
     method: form.method,
     where: splitFormulas(form.where),
     claim: form.claim.trim(),
+    ...(proof && { proof }),
   };
   const theorem = theoremFromJson(json);
   // This assigns an unknown assumption to its field.

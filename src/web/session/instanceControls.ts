@@ -103,7 +103,14 @@ function listControls(
     const value = maxOf(values.map(Math.abs));
     const max = Math.min(Math.abs(item.min), Math.abs(item.max));
     if (value === 0 || value > max) return [];
-    const control = { ...slider, key: `${key} size`, label: `size of ${label}`, value, min: max / 1000, max } as const;
+    const control = {
+      ...slider,
+      key: `${key} size`,
+      label: LISTS[label]?.[0] ?? `size of “${label}” in this example`,
+      value,
+      min: max / 1000,
+      max,
+    } as const;
     return [{ control: { ...control, scale: 'log' }, rank: 4, set: (to) => withMagnitude(values, Number(to)) }];
   }
   const range = [item.min, item.max] as const;
@@ -144,5 +151,6 @@ const LENGTHS: Readonly<Record<string, string>> = {
 
 /** The labels of the largest entry and the spread, for lists in which they have standard names. */
 const LISTS: Readonly<Record<string, readonly [string, string]>> = {
+  start: ['size of the initial point', 'spread of the initial point'],
   spectrum: ['largest eigenvalue L', 'condition number κ'],
 };

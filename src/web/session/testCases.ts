@@ -3,9 +3,8 @@
  * 'drops' and 'lacks'.
  */
 
-import { type Series, seriesOf } from '../../api/experiments/seriesData.ts';
 import { maxOf } from '../../common/arrays.ts';
-import { BoundlabError, InstanceError, UnsupportedError } from '../../common/errors.ts';
+import { InstanceError } from '../../common/errors.ts';
 import type { Ablation } from '../../model/definitions/theorem.ts';
 import { AXES } from '../../model/problems/assumption.ts';
 import { closureOfNames } from '../../model/problems/facts.ts';
@@ -22,6 +21,7 @@ import { resolveDeclaredCase } from '../../model/simulation/setup/declaredCase.t
 import { candidates, type Library, requirementsOf, rules } from '../../model/simulation/setup/registry.ts';
 import { scenarioLabel, type TestCase } from '../../model/simulation/setup/testCase.ts';
 import type { TheoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
+import { attempt, simulate } from './simulate.ts';
 import type { TestCaseGroup } from './testCaseGroup.ts';
 
 /** A test case in the page's menu. */
@@ -36,7 +36,7 @@ export interface TestCaseOption {
 export interface OpenedTestCase {
   readonly underTest: TheoremUnderTest;
   readonly testCase: TestCase;
-  /** The assumption that an ablation removes. */
+  /** What an ablation removes, if no setting of the controls can restore it, as for a part of the method. */
   readonly drops?: string;
   /** Set if the ablation does not concern the displayed claim. */
   readonly isOfOtherClaim?: boolean;
@@ -136,10 +136,10 @@ export class TestCaseChoices {
       const description = `without ${example.drops}`;
       const opened = new Map<number, OpenedTestCase>();
       const open = (_: number, claim: number): OpenedTestCase => {
-        return opened.getOrInsertComputed(claim, () => ({
-          ...whereItFails(underTest, example, testCases, claim),
-          drops: example.drops,
-        }));
+        return opened.getOrInsertComputed(claim, () => {
+          const found = whereItFails(underTest, example, testCases, claim);
+          return { ...found, drops: onlySetsValues(example, found) ? undefined : example.drops };
+        });
       };
       return [{ key: `drops ${index}`, description, open }];
     });
@@ -181,6 +181,13 @@ export class TestCaseChoices {
   }
 }
 
+/** Tests whether an ablation keeps the statement, and leaves the theorem by values that the hypotheses detect. */
+function onlySetsValues(ablation: Ablation, { underTest, testCase }: OpenedTestCase): boolean {
+  const { factor, left, is, right, when, quantifier, method, with: values, parameters = {}, observe } = ablation;
+  const changes = [factor, left, is, right, when, quantifier, method, values, observe, ...Object.values(parameters)];
+  return changes.every((change) => change === undefined) && outsideTheorem(underTest, testCase) !== undefined;
+}
+
 /** Returns the first test case to which a claim applies. For a false claim, it is the first that violates it. */
 function firstApplicable(underTest: TheoremUnderTest, testCases: readonly TestCase[], claim: number): TestCase {
   const [first, ...others] = testCases;
@@ -217,17 +224,8 @@ function whereItFails(
   return candidates[ratios.indexOf(maxOf(ratios))];
 }
 
-/** Simulates a claim, or returns undefined if it cannot be evaluated. */
-function shortSeries(underTest: TheoremUnderTest, testCase: TestCase, claim: number, runs: number): Series | undefined {
-  const { id, theorem, library } = underTest;
-  const { instance, parameters: params } = testCase;
-  try {
-    return seriesOf(id, theorem, library, { instance, params, ignoresHypotheses: true, claim, runs, shownRuns: 0 });
-  } catch (error) {
-    if (error instanceof BoundlabError || error instanceof UnsupportedError) return undefined;
-    throw error;
-  }
-}
+const shortSeries = (underTest: TheoremUnderTest, testCase: TestCase, claim: number, runs: number) =>
+  attempt(() => simulate(underTest, testCase, { claim, runs, shownRuns: 0 }));
 
 /** Joins the titles of scenarios, without "No noise" and "No compression". A computation has no scenarios. */
 function titles({ scenarios }: Library, names: readonly string[]): string | undefined {
@@ -251,9 +249,7 @@ function factNames(library: Library, satisfies: readonly string[]): ReadonlySet<
  */
 function canRun(underTest: TheoremUnderTest, setting: ScenarioCombination): boolean {
   try {
-    const { instance, parameters } = drawTestCase(underTest, setting, 1, 0, undefined, {}, FEW_DRAWS);
-    const { id, theorem, library } = underTest;
-    seriesOf(id, theorem, library, { instance, params: parameters, ignoresHypotheses: true, runs: 1 });
+    simulate(underTest, drawTestCase(underTest, setting, 1, 0, undefined, {}, FEW_DRAWS), { runs: 1 });
     return true;
   } catch {
     // Any error is possible outside the assumptions.

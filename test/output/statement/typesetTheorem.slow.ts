@@ -119,8 +119,12 @@ describe('theoremLatex', () => {
   };
 
   it.each([
-    ['adaptive/adagrad-diagonal-regret', 0, tex`\begin{theorem}[{Duchi, Hazan, Singer 2011, Theorem 5}]`],
-    ['momentum/unified-nonconvex', 0, tex`\begin{theorem}[{attributed to Yan and others 2018}]`],
+    [
+      'adaptive/adagrad-diagonal-regret',
+      0,
+      tex`\begin{theorem}[{Duchi, Hazan, Singer 2011, Theorem 5; no machine proof}]`,
+    ],
+    ['momentum/unified-nonconvex', 0, tex`\begin{theorem}[{attributed to Yan and others 2018; proved by machine}]`],
     ['gd/nonconvex-min-gradient', 0, tex`\begin{theorem}[{ours (boundlab), extends Nesterov 2018`],
     [
       'decentralized/dsgd-convex',

@@ -5,7 +5,7 @@ import { library } from '../../../src/api/handbook.ts';
 import type { LiveAnswer, Request } from '../../../src/web/session/protocol.ts';
 import { Session } from '../../../src/web/session/session.ts';
 
-export const session = new Session(library, () => 0);
+export const session = new Session(library);
 
 export function answer(theorem: string, more: Partial<Request> = {}, from = session): LiveAnswer {
   const reply = from.answer({ number: 1, theorem, seed: 1, runs: 20, claim: 0, controlValues: {}, ...more });

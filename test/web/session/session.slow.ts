@@ -34,7 +34,7 @@ describe('Session', () => {
         on: on(linearLosses({ examples: [[1], [1], [-1]], L: 1, start: [0] }), { m: 2, eta: 1, T: 1 }),
       },
     });
-    const own = new Session({ ...library, theorems: { subset } }, () => 0);
+    const own = new Session({ ...library, theorems: { subset } });
     const { sweep } = answer('subset', { sweep: 'parameters.m' }, own);
     expect(sweep?.at).toContain(2);
     expect(sweep?.at).not.toContain(6);
@@ -68,11 +68,7 @@ describe('Session', () => {
       testCase: 'drops 0',
       controlValues: { 'parameters.h': 3 },
     });
-    expect(dropped).toEqual([
-      'convex',
-      'convex, which non-convex/gaussian-dip does not satisfy',
-      'h = 3, not in (0, 1]',
-    ]);
+    expect(dropped).toEqual(['convex, which non-convex/gaussian-dip does not satisfy', 'h = 3, not in (0, 1]']);
   });
 
   it('moves each control to both ends of its range', () => {

@@ -112,6 +112,8 @@ export interface MethodRow extends Row {
 
 /** A row on neural networks or on training. @experimental */
 export interface TopicRow extends Row {
+  /** Further names under which the page's search finds it, apart from the synonyms that every search knows. */
+  readonly alsoCalled?: readonly string[];
   readonly theorems: readonly RowTheorem[];
 }
 

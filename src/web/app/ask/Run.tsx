@@ -18,11 +18,21 @@ interface Props {
 /** One instance serves one form. Removing it stops the computation. */
 export function Run({ form, statement, update }: Props) {
   const { state, start, stop } = useRun(form, statement.isQuestion ? 'answer' : 'check');
-  const { busy, stopped, step, finished, checked, found, error } = state;
+  const { busy, stopped, step, finished, checked, found, copies, error } = state;
+  const file = copies ? copies.file : statement.file;
+  // Both buttons vanish when they are pressed, so they hand the focus on.
+  const infer = (): void => {
+    document.querySelector<HTMLElement>('.progress')!.focus();
+    start('answer');
+  };
+  const use = (claim: string): void => {
+    document.getElementById('field-claim')!.focus();
+    update({ claim });
+  };
   return (
     <>
       <div aria-live="polite">{checked && <Verdict checked={checked} />}</div>
-      <div class="progress">
+      <div class="progress" tabIndex={-1}>
         {/* It is one button, so that it keeps the focus. */}
         {(busy || stopped) && (
           <button type="button" onClick={busy ? stop : () => start(stopped === 'check' ? 'check' : 'answer')}>
@@ -36,16 +46,16 @@ export function Run({ form, statement, update }: Props) {
       </div>
       {busy && finished.length > 0 && <p class="small finished">{finished.join('; ')}</p>}
       {error && <ErrorMessage error={error} />}
-      {found && <Inferred answer={found} run={state} use={(claim) => update({ claim })} />}
+      {found && <Inferred answer={found} run={state} use={use} />}
       {!busy && !stopped && (
         <div class="tools">
           {checked?.hasBound && !found && !error && (
-            <button type="button" onClick={() => start('answer')}>
+            <button type="button" onClick={infer}>
               Infer the tight bound
             </button>
           )}
-          {found && <CopyButton text={state.provedLatex ?? found.latex}>Copy as LaTeX theorem</CopyButton>}
-          <CopyButton text={statement.file}>Copy as theorem file</CopyButton>
+          {copies && <CopyButton text={copies.latex}>Copy as LaTeX theorem</CopyButton>}
+          {file && <CopyButton text={file}>Copy as theorem file</CopyButton>}
           <CopyButton text={linkHere}>Copy link</CopyButton>
         </div>
       )}
@@ -58,7 +68,7 @@ function Verdict({ checked: { label, warning, remark, verdict, report } }: { rea
     <section class="checked" aria-label="Verdict" data-verdict={verdict}>
       <h2>{warning ? `${label}, ${warning}` : label}</h2>
       {remark && <p>{remark}</p>}
-      <pre class="wrap">{report}</pre>
+      <pre>{report}</pre>
     </section>
   );
 }

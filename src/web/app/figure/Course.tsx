@@ -35,7 +35,7 @@ const TOUCHING = 6;
 /** Draws the course of a run as dots, and its bound as a dashed line. */
 export function Course({ box, sides, x, y, markerIndex, dimsLaterPoints, isOutsideOnly, em, clip }: Props) {
   // `quantiles` enclose most of the runs, whereas `band` is the confidence band of their mean.
-  const { at, measured, bound, violated, runs, most: quantiles, band, regionLabel, is: relation } = sides;
+  const { at, measured, bound, violated, most: quantiles, band, regionLabel, is: relation } = sides;
   const toPixels = (values: readonly (number | null)[]): PixelPoint[] =>
     at.map((k, i) => [x(k), finite(values[i]) ? clamped(y(values[i]), box) : Number.NaN]);
   const seen = toPixels(measured);
@@ -62,9 +62,6 @@ export function Course({ box, sides, x, y, markerIndex, dimsLaterPoints, isOutsi
           <path class="band" d={`${lineThrough(toPixels(quantiles[0]))}${returnPath(toPixels(quantiles[1]))}`} />
         )}
         {band && <path class="band" d={`${lineThrough(toPixels(band[0]))}${returnPath(toPixels(band[1]))}`} />}
-        {runs.map((run, i) => (
-          <path key={i} class="faint" d={lineThrough(toPixels(run))} />
-        ))}
         {relation !== '<=>' && <path class="run" d={lineThrough(seen)} />}
         {/* The bound is drawn last, so that it is visible where it is attained. */}
         <path class="bound" d={dash} />

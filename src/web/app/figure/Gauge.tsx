@@ -6,20 +6,15 @@ import { crossAt } from './paths.ts';
 import { type AxisScale, finite, numberText } from './scale.ts';
 import type { PlottedSides } from './sides.ts';
 
-/**
- * Draws a small dot for each run, a large one for the measured number (such as their mean), and the bound as a line.
- */
-export function Gauge({
-  box,
-  sides,
-  y,
-  em,
-}: {
+interface Props {
   readonly box: Box;
   readonly sides: PlottedSides;
   readonly y: AxisScale;
   readonly em: number;
-}) {
+}
+
+/** Draws a small dot for each run, a large one for the measured number, and the bound as a line. */
+export function Gauge({ box, sides, y, em }: Props) {
   const value = sides.measured[0];
   const bound = sides.bound[0];
   const middle = box.x + box.w / 2;

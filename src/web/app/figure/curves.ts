@@ -8,7 +8,7 @@ import { numberText } from './scale.ts';
 const allCurves = (plot: ExperimentPlot) => [
   plot,
   ...plot.others,
-  ...plot.controls.map(({ name, points }) => ({ label: name, points })),
+  ...plot.controls.map(({ name, points }, i) => ({ label: (i === 0 && plot.ablation) || name, points })),
 ];
 
 /** Removes the intervals of a mean of few runs, which are too wide to say anything. */

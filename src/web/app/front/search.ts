@@ -1,9 +1,15 @@
-/** Filters and ranks the theorems for the page's search. */
+/** Filters and ranks the claims for the page's search. */
 
 import type { Finder } from '../../../api/catalog/finder.ts';
+import { type Phrase, phrasesIn } from '../../../api/catalog/terms.ts';
 import { COLUMNS, type GridRow } from '../../../output/plots/cell.ts';
-import type { FunctionSetting, SurveyGrid, TheoremSummary } from '../../data/data.ts';
-import type { Query } from '../route.ts';
+import {
+  CLASS_OF_COLUMN,
+  type ClaimRecord,
+  type FunctionClass,
+  type SurveyGrid,
+  type TheoremSummary,
+} from '../../data/data.ts';
 
 /** The query and the filters. An empty string matches everything. */
 export interface SearchFilter {
@@ -14,29 +20,29 @@ export interface SearchFilter {
 }
 
 /** A value that a filter does not offer is ignored. */
-export function filterOf({ q = '', f, noise, method }: Query): SearchFilter {
+export function filterOf({ q = '', f, noise, method }: Partial<SearchFilter>): SearchFilter {
   const known = (options: readonly SelectOption[], given?: string): string =>
     options.find(({ value }) => value === given)?.value ?? '';
   return { q, f: known(FUNCTIONS, f), noise: known(GRADIENTS, noise), method: known(METHOD_CHOICES, method) };
 }
 
-export const isAnything = ({ q, f, noise, method }: SearchFilter): boolean => !(q.trim() || f || noise || method);
+const isAnything = ({ q, f, noise, method }: SearchFilter): boolean => !(q.trim() || f || noise || method);
 
 /** An option of a filter. */
-export interface SelectOption {
+interface SelectOption {
   readonly value: string;
   readonly label: string;
 }
 
-export const FUNCTIONS: readonly (SelectOption & { readonly value: '' | FunctionSetting })[] = [
+const FUNCTIONS: readonly (SelectOption & { readonly value: '' | FunctionClass })[] = [
   { value: '', label: 'anything' },
-  { value: 'convex', label: 'smooth convex' },
+  { value: 'convex', label: 'convex' },
   { value: 'strong', label: 'strongly convex or PL' },
   { value: 'kinks', label: 'convex, nonsmooth' },
   { value: 'nonconvex', label: 'not convex' },
 ];
 
-export const GRADIENTS: readonly SelectOption[] = [
+const GRADIENTS: readonly SelectOption[] = [
   { value: '', label: 'anything' },
   { value: 'exact', label: 'exact' },
   { value: 'noisy', label: 'noisy' },
@@ -54,7 +60,7 @@ const METHODS: Readonly<Record<string, { readonly areas: readonly string[]; read
   },
 };
 
-export const METHOD_CHOICES: readonly SelectOption[] = [
+const METHOD_CHOICES: readonly SelectOption[] = [
   { value: '', label: 'any' },
   { value: 'gd', label: 'gradient descent' },
   { value: 'momentum', label: 'momentum' },
@@ -63,45 +69,76 @@ export const METHOD_CHOICES: readonly SelectOption[] = [
   { value: 'distributed', label: 'distributed' },
 ];
 
-const wordsOf = (text: string): string[] =>
-  text
-    .toLowerCase()
-    .replace('non-', 'non')
-    .match(/[\p{L}\d]+/gu) ?? [];
+export const FILTERS = [
+  ['f', 'What do you know about f?', FUNCTIONS],
+  ['noise', 'The gradients?', GRADIENTS],
+  ['method', 'The method?', METHOD_CHOICES],
+] as const;
+
+const wordsOf = (text: string): string[] => phrasesIn(text).flatMap(({ stems }) => stems);
+
+/** Tests whether a text has all phrases of another, or their synonyms. */
+function includes(text: string, part: string): boolean {
+  const words = wordsOf(text);
+  const meanings = phrasesIn(text).flatMap((phrase) => phrase.meanings);
+  const isFound = (phrase: Phrase): boolean =>
+    phrase.meanings.some((meaning) => meanings.includes(meaning)) ||
+    (phrase.stems.length > 0 && phrase.stems.every((word) => words.includes(word)));
+  const phrases = phrasesIn(part);
+  return phrases.length > 0 && phrases.every(isFound);
+}
+
+const isSame = (a: string, b: string): boolean => includes(a, b) && includes(b, a);
+
+const namesOf = ({ key, name, alsoCalled = [] }: GridRow): string[] => [key, name, ...alsoCalled];
 
 /** Lists the methods and topics of the survey that a query names, wholly or by some of their words. */
-export function rowsNamed(survey: SurveyGrid | undefined, query: string): GridRow[] {
-  const asked = wordsOf(query);
-  const includes = (all: readonly string[], some: readonly string[]): boolean =>
-    some.length > 0 && some.every((word) => all.includes(word));
-  return [...(survey?.methods ?? []), ...(survey?.topics ?? [])].filter(({ key, name }) =>
-    [key, name].map(wordsOf).some((words) => includes(words, asked) || includes(asked, words)),
+export const rowsNamed = (survey: SurveyGrid | undefined, query: string): GridRow[] =>
+  [...(survey?.methods ?? []), ...(survey?.topics ?? [])].filter((row) =>
+    namesOf(row).some((name) => includes(name, query) || includes(query, name)),
   );
-}
-
-/** Lists the theorems of the survey's column whose heading is the query. */
-function inColumn(survey: SurveyGrid | undefined, query: string): string[] {
-  const column = Object.values(COLUMNS).findIndex(({ name }) => String(wordsOf(name)) === String(wordsOf(query)));
-  return survey?.methods.flatMap(({ cells }) => cells[column] ?? []).map(({ id }) => id) ?? [];
-}
 
 /** Lists the theorems that the page lacks, and whose ids have all words of a query. */
-export function absentMatches(absent: readonly string[], query: string): string[] {
-  const asked = wordsOf(query);
-  return asked.length > 0 ? absent.filter((id) => asked.every((word) => wordsOf(id).includes(word))) : [];
+export const absentMatches = (absent: readonly string[], query: string): string[] =>
+  absent.filter((id) => includes(id.replaceAll('/', ' '), query));
+
+export interface Result {
+  readonly theorem: TheoremSummary;
+  readonly claim: ClaimRecord;
+  /** The cell whose measured rate is shown. */
+  readonly place?: string;
 }
 
-export interface FoundTheorems {
-  readonly theorems: readonly TheoremSummary[];
-  /** Whether nothing matched, so that these are only the nearest theorems. */
-  readonly isNear: boolean;
-  /** The number of theorems that match the query, but not the filters. */
+export interface Found {
+  readonly results: readonly Result[];
+  /** Whether nothing matched, so that these are only the nearest claims. */
+  readonly isNear?: boolean;
+  /** The number of claims that match the query, but not the filters. */
   readonly hidden?: number;
 }
 
+/** Selects the claims that stand for a theorem: those that the survey has tested or lists, or else the first. */
+export function leadingClaims(claims: readonly ClaimRecord[]): readonly ClaimRecord[] {
+  const placed = claims.filter(({ places }) => places.length > 0);
+  const first = claims.filter(({ expected }) => expected === 'holds').slice(0, 1);
+  return [placed.filter(({ verdict }) => verdict), placed, first].find((some) => some.length > 0) ?? claims;
+}
+
+function resultsOf(theorem: TheoremSummary, { f, noise, method }: Partial<SearchFilter>): Result[] {
+  if (method && !METHODS[method].areas.includes(theorem.area) && !METHODS[method].names.test(theorem.title)) return [];
+  const fits = ({ classes, gradients }: ClaimRecord): boolean =>
+    (!f || classes.some((name) => name === f)) && (!noise || gradients.some((name) => name === noise));
+  return leadingClaims(theorem.claims.filter(fits)).map((claim) => {
+    const cells = claim.places.filter((place) => place.includes(':'));
+    return { theorem, claim, place: cells.find((cell) => f && CLASS_OF_COLUMN[cell.split(':')[1]] === f) ?? cells[0] };
+  });
+}
+
+const NEAREST = 3;
+
 /**
- * Returns the matching theorems, best first. Without a query, the textbook results come first, then the other theorems
- * of the handbook's core, and then its supplement.
+ * Returns the matching claims, best first. Without a query, the textbook results come first, then the other theorems
+ * of the handbook's core, and then its supplement. Without a filter either, only the textbook results are returned.
  *
  * @param finder - The search index. A query finds nothing until it has been built.
  */
@@ -110,21 +147,26 @@ export function found(
   filter: SearchFilter,
   finder: Finder | undefined,
   survey?: SurveyGrid,
-): FoundTheorems {
-  const fits = ({ setting, isNoisy, area, title }: TheoremSummary): boolean =>
-    (!filter.f || setting === filter.f) &&
-    (!filter.noise || isNoisy === (filter.noise === 'noisy')) &&
-    (!filter.method || METHODS[filter.method].areas.includes(area) || METHODS[filter.method].names.test(title));
+): Found {
+  const fitting = (some: readonly TheoremSummary[]): Result[] => some.flatMap((theorem) => resultsOf(theorem, filter));
   if (!filter.q.trim()) {
-    const rank = ({ textbook, tier }: TheoremSummary): number =>
-      Number(textbook === undefined) + Number(tier !== 'core');
-    return { theorems: theorems.filter(fits).sort((a, b) => rank(a) - rank(b)), isNear: false };
+    const rank = ({ textbook, tier }: TheoremSummary): number => textbook ?? theorems.length + Number(tier !== 'core');
+    const textbook = theorems.filter((theorem) => isAnything(filter) && theorem.textbook !== undefined);
+    return { results: fitting((textbook.length > 0 ? textbook : theorems).toSorted((a, b) => rank(a) - rank(b))) };
   }
-  if (!finder) return { theorems: [], isNear: false };
+  if (!finder) return { results: [] };
   const byId = new Map(theorems.map((theorem) => [theorem.id, theorem]));
-  const of = (ids: readonly string[]): TheoremSummary[] => ids.flatMap((id) => byId.get(id) ?? []);
-  const answers = of([...new Set([...finder.find(filter.q), ...inColumn(survey, filter.q)])]);
-  return answers.length > 0
-    ? { theorems: answers.filter(fits), isNear: false, hidden: answers.filter((theorem) => !fits(theorem)).length }
-    : { theorems: of(finder.nearest(filter.q)), isNear: true };
+  const of = (ids: readonly string[]): TheoremSummary[] => [...new Set(ids)].flatMap((id) => byId.get(id) ?? []);
+  // The theorems of a topic that the query names come first, and those of such a column last.
+  const ids = finder.find(filter.q);
+  const topics = survey?.topics.filter((row) => namesOf(row).some((name) => isSame(name, filter.q))) ?? [];
+  const ofTopics = topics.flatMap(({ cells }) => cells.flat()).map(({ id }) => id);
+  const column = Object.values(COLUMNS).findIndex(({ name }) => isSame(name, filter.q));
+  const ofColumn = survey?.methods.flatMap(({ cells }) => cells[column] ?? []).map(({ id }) => id) ?? [];
+  const answers = of([...ids.filter((id) => ofTopics.includes(id)), ...ofTopics, ...ids, ...ofColumn]);
+  if (answers.length === 0)
+    return { results: fitting(of(finder.nearest(filter.q, theorems.length))).slice(0, NEAREST), isNear: true };
+  const results = fitting(answers);
+  const unfiltered = answers.flatMap((theorem) => resultsOf(theorem, {}));
+  return { results, hidden: unfiltered.filter(({ claim }) => !results.some((shown) => shown.claim === claim)).length };
 }

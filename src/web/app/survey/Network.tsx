@@ -7,8 +7,8 @@ import { Plot } from '../figure/Plot.tsx';
 import { type Cells, Save } from '../figure/Save.tsx';
 
 const cellsOf = ({ rows }: NetworkTable): Cells => [
-  ['method', 'initial', 'measured', 'bound'],
-  ...rows.map(({ method, initial, measured, bound }) => [method, initial, measured, bound]),
+  ['data set', 'seed of the initial point', 'method', 'initial', 'measured', 'bound'],
+  ...rows.map(({ data, seed, method, initial, measured, bound }) => [data, seed, method, initial, measured, bound]),
 ];
 
 export function Network({ table }: { readonly table: NetworkTable }) {

@@ -1,6 +1,6 @@
 /** Displays a claim of a theorem, and lets the reader choose among several. */
 
-import type { ClaimEntry } from '../../data/data.ts';
+import { type ClaimEntry, inlineMath } from '../../data/data.ts';
 import { Formula } from '../Math.tsx';
 import { upper } from '../phrases.ts';
 import { characterCount, type Removal, Statement } from './Statement.tsx';
@@ -14,8 +14,6 @@ interface Props {
 /** A claim whose formula has more characters than this is labeled by its number. */
 const SHORT = 28;
 
-const mathOf = ({ terms }: ClaimEntry): string => terms.map(({ math }) => math).join('');
-
 /** A statement with more characters than this fills the first screen of a phone. */
 const LONG = 330;
 const isLong = (claim: ClaimEntry): boolean =>
@@ -23,7 +21,7 @@ const isLong = (claim: ClaimEntry): boolean =>
     [
       ...claim.opening.map(({ html }) => html),
       ...claim.rule,
-      mathOf(claim),
+      inlineMath(claim),
       ...claim.where.map(({ math }) => math),
     ].join(''),
   ) > LONG;
@@ -71,12 +69,12 @@ export function Claims({ claims, chosen, choose }: Pick<Props, 'claims' | 'chose
 
 /** Labels a claim that has no summary by its formula, if that is short. */
 function nameOf(claim: ClaimEntry, index: number) {
-  const math = mathOf(claim);
+  const math = inlineMath(claim);
   if (index > 0 && characterCount(math) <= SHORT)
     return (
       <>
         <span class="sr">claim {index + 1}:</span>
-        <Formula text={math.replaceAll(' display="block"', '')} />
+        <Formula text={math} />
       </>
     );
   return index === 0 ? 'the claim' : `claim ${index + 1}`;

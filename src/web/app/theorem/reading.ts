@@ -27,21 +27,19 @@ const BEYOND: Readonly<Record<string, string>> = { '<=': 'Above the bound', '>='
  * `check` has confirmed, within all hypotheses. All other verdicts claim nothing beyond that run.
  */
 export function readingOf(answer: LiveAnswer): FigureReading {
-  const { series, reading, dropped, testCase, otherClaim } = answer;
+  const { series, reading, dropped, otherClaim } = answer;
   const isViolated = reading.violated !== undefined;
   const isOutside = dropped.length > 0;
-  // If the reader has removed an assumption (a test case 'drops ...'), the page already shows which, but not the false
-  // constant that the bound uses. The ids of scenarios are left out, since they would mean nothing to a reader.
-  const reasons = testCase.startsWith('drops') ? dropped.filter((text) => text.includes(' given but ')) : dropped;
-  const lacking = reasons.join('; ').replaceAll(/, which \S+ does not satisfy/g, ' is not satisfied');
+  // The ids of scenarios would mean nothing to a reader.
+  const lacking = dropped.join('; ').replaceAll(/, which \S+ does not satisfy/g, ' is not satisfied');
   const { word, summary } = comparisonOf(answer);
   const remarks = [
     reading.isConfirmed === false && `No counterexample was confirmed${isSampled(series) ? ': it may be chance' : ''}.`,
-    isOutside && `Nothing is claimed here${lacking && `: ${lacking}`}.`,
+    isOutside && `Nothing is claimed here: ${lacking}.`,
     otherClaim && `This is another claim: ${otherClaim}.`,
   ];
   return {
-    word: reading.isConfirmed ? 'Violated' : isOutside && !isViolated ? 'Outside the theorem' : word,
+    word: reading.isConfirmed ? 'Violated' : isOutside && !isViolated && reading.worst ? 'Outside the theorem' : word,
     summary: [summary, ...remarks].filter(Boolean).join(' '),
     isViolated,
   };
@@ -50,15 +48,20 @@ export function readingOf(answer: LiveAnswer): FigureReading {
 const isSampled = ({ measured }: LiveAnswer['series']): boolean => ['mean', 'quantile'].includes(measured.statistic);
 
 /** Compares both sides. `reading.worst` is the iteration with the largest ratio measured/bound. */
-function comparisonOf({ series, axis, reading }: LiveAnswer): Pick<FigureReading, 'word' | 'summary'> {
-  const { worst, violated, unmeetable } = reading;
+function comparisonOf({ series, axis, reading, condition }: LiveAnswer): Pick<FigureReading, 'word' | 'summary'> {
+  const { worst, violated, unmeetable, notANumber } = reading;
   const { is, index, measured, at } = series;
   const describe = (word: string, summary: string) => ({ word, summary });
-  if (!worst) return describe('Nothing to compare', 'The claim applies to no iteration of this run.');
   const ending = (row: number): string => {
     if (at.length === 1 || index === 'row') return '';
     return axis === 'steps k' ? `, after ${stepsText(row)}` : `, at ${index} = ${numberText(row)}`;
   };
+  if (notANumber) return describe('No verdict', `The ${notANumber.side} is not a number${ending(notANumber.at)}.`);
+  if (!worst)
+    return describe(
+      'Nothing to compare',
+      `The claim applies to no iteration of this run${condition ? `: it needs ${condition}` : ''}.`,
+    );
   const quantity = QUANTITIES[measured.statistic];
   const beyond = BEYOND[is] ?? 'The sides differ';
   if (is === '<=>')
