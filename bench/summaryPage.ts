@@ -4,6 +4,7 @@ import { cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { MEASUREMENTS, measurementSections, readMeasurements } from '../scripts/site/measurementsPage.ts';
+import { headline } from '../src/output/format/explain.ts';
 import { figuresBench } from './commands/figures.ts';
 import { timedProcess } from './shared/processorTime.ts';
 import { table } from './shared/table.ts';
@@ -24,14 +25,24 @@ const THEOREMS = [
     left: 'E[distSquared]',
     bound: '(1 - mu/L)^k*D^2 + 2*sigma2/(mu*L)',
   },
+  {
+    name: 'sign descent, PL',
+    step: 'x - |∇f(x)|_1/(d*L)*sign(∇f(x))',
+    assume: ['pl(mu)', 'smooth(L)'],
+    left: 'gap',
+    bound: '(1 - mu/(d*L))^k*Delta',
+    // The prover does not support coordinates.
+    hasProof: false,
+  },
 ];
 
-/** Returns the processor time of a command and the result that it printed, as in '1.2 s (holds)'. */
+/** Returns the processor time of a command and the result that it printed, as in '1.2 s (proved)'. */
 function timeToResult(command: string, { step, assume, left }: (typeof THEOREMS)[number], bound: string): string {
   const args = [command, `x+ = ${step}`, '--assume', ...assume, '--claim', `${left} <= ${bound}`, '--json', '--quiet'];
   const { seconds, stdout } = timedProcess([MAIN, ...args], folder);
-  const { verdict, status } = JSON.parse(stdout);
-  return `${seconds.toFixed(1)} s (${verdict ?? status})`;
+  const result = JSON.parse(stdout);
+  const outcome = command === 'check' ? headline(result).label.toLowerCase() : result.status;
+  return `${seconds.toFixed(1)} s (${outcome})`;
 }
 
 const commandTimes = (): string =>
@@ -41,8 +52,8 @@ const commandTimes = (): string =>
       theorem.name,
       timeToResult('check', theorem, theorem.bound),
       timeToResult('check', theorem, `(${theorem.bound})/10`),
-      timeToResult('ask', theorem, '?'),
-      timeToResult('prove', theorem, theorem.bound),
+      theorem.hasProof === false ? '–' : timeToResult('ask', theorem, '?'),
+      theorem.hasProof === false ? '–' : timeToResult('prove', theorem, theorem.bound),
     ]),
   );
 

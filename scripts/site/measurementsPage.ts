@@ -19,7 +19,7 @@ export const readMeasurements = (): Measurement[] => JSON.parse(readFileSync(MEA
 
 const INTRODUCTION = `# Measurements
 
-\`npm run update -- reference\` generates this page from \`bench/measurements.json\`. The time of a single run can differ by a third. The programs of a comparison ran one after the other on the same machine, so ratios are more reliable than times.`;
+\`npm run update -- reference\` generates this page from \`bench/measurements.json\`. The time of a single run can differ by a third. The programs of a comparison ran one after the other on the same machine, so ratios are more reliable than times. Claims are _model-labelled_ if a language model wrote them and judged them true or false.`;
 
 export function measurementSections(): string[] {
   const entries = readMeasurements();
