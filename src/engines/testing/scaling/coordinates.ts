@@ -12,6 +12,8 @@ export interface Coordinate {
   readonly key: string;
   /** Whether it stays at 1, except while the search drives this coordinate itself to its extreme. */
   readonly isOptional: boolean;
+  /** Whether it counts coordinates, components, workers or samples, so that it may make an iteration costly. */
+  readonly isCount?: boolean;
   /** The smallest and the largest logarithm at a level. */
   limits(level: number): readonly [number, number];
   readonly directions: readonly Direction[];
@@ -31,6 +33,7 @@ interface CoordinateOptions {
   /** Whether the range stays that of the first level, because the constant of an O(...) claim may depend on it. */
   readonly isHidden?: boolean;
   readonly isOptional?: boolean;
+  readonly isCount?: boolean;
 }
 
 /** Returns a coordinate with the range [R^a, R^b] at the scale R = 4^level. */
@@ -39,11 +42,12 @@ export function coordinate(
   [a, b]: readonly [number, number],
   options: CoordinateOptions = {},
 ): Coordinate {
-  const { label, isHidden = false, isOptional = false } = options;
+  const { label, isHidden = false, isOptional = false, isCount } = options;
   const signs = label === undefined || isHidden ? [] : ([1, -1] as const).filter((sign) => (sign > 0 ? b : a) !== 0);
   return {
     key,
     isOptional,
+    isCount,
     limits(level) {
       const size = LEVEL_STEP * (isHidden ? 1 : level);
       return [a * size, b * size];

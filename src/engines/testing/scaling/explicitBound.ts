@@ -1,7 +1,7 @@
 /**
  * Tests an explicit bound at long horizons, high dimensions, large condition numbers and rare events.
  *
- * The search over scales (`scaleSearch.ts`) is that of the claim's O(...) form. A ratio measured/bound above 1 is an
+ * The search over scales (`scaleSearch.ts`) maximizes the ratio on larger and larger problems. A ratio measured/bound above 1 is an
  * excess, and is confirmed. A ratio that keeps growing is evidence against the bound, however small it still is. The
  * rest of the budget goes to single probes where an excess can hide without a trend. Sizes are in iterations of a
  * method with one short vector.
@@ -206,12 +206,12 @@ class ExplicitBoundTest {
 
   /** Moves one coordinate as far as a blind run allows, and then further while the ratio may reach the bound. */
   private moveFar(start: Measurement, direction: Direction): void {
-    const { space, meter } = this.search;
+    const { sizes, meter } = this.search;
     // A random method needs at least 4 runs of each point, and 16 of one that seems to exceed the bound.
     const [runs, mostRuns] = meter.isRandom ? [4, 16] : [1, 1];
-    const isAffordable = (point: Point): boolean => mostRuns * space.size(point) <= this.budget.longestRun;
+    const isAffordable = (point: Point): boolean => mostRuns * sizes.at(point) <= this.budget.longestRun;
     const points = pointsBeyond(start.point, direction).filter(isAffordable);
-    const first = points.findLastIndex((point) => runs * space.size(point) <= LONGEST_BLIND_RUN);
+    const first = points.findLastIndex((point) => runs * sizes.at(point) <= LONGEST_BLIND_RUN);
     if (first < 0) return;
     const path = [start];
     for (const point of points.slice(first)) {

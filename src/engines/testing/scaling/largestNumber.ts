@@ -9,6 +9,12 @@ import { allStatements, expressionsOf, isApply, subexpressions, summands } from 
 import type { Theorem } from '../../../model/definitions/theorem.ts';
 
 /**
+ * Growth counts only once the scale is this many times the largest number in the theorem. A step size of 1e-6/L, for
+ * example, looks too slow up to T = 500,000.
+ */
+export const BEYOND_NUMBERS = 64;
+
+/**
  * Returns the largest of c, 1/c and 1/|1 - c| for the constants c in the method, the parameters and the claims. A step
  * size of 1e-6, a momentum of 0.999999 and a delay of 1e6 iterations all give 1e6. A constant factor of a bound does
  * not count, but the ratio of the factors of its terms does.

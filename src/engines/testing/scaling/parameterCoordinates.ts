@@ -6,7 +6,6 @@
  * `coordinate(key, [a, b])` has the range [4^(a*level), 4^(b*level)], and `LEVEL_STEP` is log(4).
  */
 
-import { maxOf } from '../../../common/arrays.ts';
 import { numeralValue } from '../../../language/ir/formula.ts';
 import type { Expr } from '../../../language/ir/nodes.ts';
 import type { ParameterRule } from '../../../model/definitions/theorem.ts';
@@ -23,7 +22,6 @@ interface MappedParameter {
   readonly coordinate: Coordinate;
   /** Returns a position from 0 to 1 in the parameter's range, or a function from that range to the value. */
   choose(u: number): ParameterChoices[string];
-  readonly isCount?: boolean;
 }
 
 /**
@@ -41,9 +39,6 @@ export function parameterCoordinates({ theorem }: TheoremUnderTest, isHidden: (n
     coordinates: free.map((parameter) => parameter.coordinate),
     choices: (logs: Logs): ParameterChoices =>
       Object.fromEntries(free.map((parameter) => [parameter.name, parameter.choose(valueIn(logs, parameter))])),
-    /** An integer parameter may be a batch size or a number of workers, which multiplies the work. */
-    largestCount: (logs: Logs): number =>
-      Math.max(1, maxOf(free.map((parameter) => (parameter.isCount ? valueIn(logs, parameter) : 1)))),
   };
 }
 
@@ -61,12 +56,11 @@ function mapParameter(
     return { coordinate: coordinate(key, [0, 1], { isHidden: true }), choose: (u) => Math.log(u) / LEVEL_STEP };
   if (rule.isInteger)
     return {
-      coordinate: coordinate(key, [0, 0.5], { label: name, isHidden }),
+      coordinate: coordinate(key, [0, 0.5], { label: name, isHidden, isCount: true }),
       choose:
         (u) =>
         ({ low, high }) =>
           Math.min(Math.floor(high), Math.ceil(low) - 1 + Math.round(u)),
-      isCount: true,
     };
   if (rule.scale === 'log' && !isInfinite(rule.high))
     return {

@@ -6,13 +6,15 @@
  * drives one coordinate to infinity or to 0. Its profile has the largest ratio at each level, with that coordinate at
  * the end of its range and all others free. Fixing the others would confuse n + kappa with n*kappa.
  */
+
 import { append, maxOf } from '../../../common/arrays.ts';
 import { abortingAfter, countWork, isOutOfWork, WORK_PER_SECOND, workDone, workLeft } from '../../../common/work.ts';
 import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
 import { type Stream, stream } from '../../../numerics/random.ts';
-import { attempt } from '../proposals/attempt.ts';
+import { attemptFarOut } from '../proposals/attempt.ts';
 import type { Coordinate, Direction } from './coordinates.ts';
-import type { Ratio, RatioMeter } from './ratio.ts';
+import type { Ratio, RatioMeter, Runs } from './ratio.ts';
+import { RunSizes, START, WORK_PER_ITERATION } from './runSizes.ts';
 import { type Family, HORIZON, type Point, type ScalingSpace } from './space.ts';
 
 /** The last level that is searched globally. Beyond it, a search only continues the maxima that it has found. */
@@ -22,8 +24,9 @@ export const BOX_LEVELS = 5;
 export interface Measurement extends Ratio {
   readonly point: Point;
   readonly testCase: TestCase;
-  /** The size of one run. */
+  /** The predicted size of one run (`runSizes.ts`), and its counted work. */
   readonly size: number;
+  readonly work: number;
   readonly term?: number;
 }
 
@@ -46,6 +49,8 @@ export interface LevelBudget {
   readonly work: number;
   /** The largest size of one run. */
   readonly longestRun: number;
+  /** The total size of the runs of a random method at one point. Default 2^12. */
+  readonly sampling?: number;
   /** The total size of the runs that measure a sampled maximum again. */
   readonly remeasuring: number;
   /** A sampled maximum below this ratio is not measured again. Default 0. */
@@ -54,20 +59,18 @@ export interface LevelBudget {
   readonly isGlobal?: boolean;
 }
 
-/** The work of one iteration of a method with one short vector. */
-export const WORK_PER_ITERATION = 50;
-/** Starting a run takes about as long as this many iterations. */
-const START = 32;
-
 /** The work that is counted for a point without an admissible test case. */
 const REJECTED_WORK = 500 * WORK_PER_ITERATION;
+
+/** A measurement is aborted if it takes this many times the work that its size predicts. */
+const SLACK = 16;
 
 const clamp = (x: number, low: number, high: number): number => Math.min(high, Math.max(low, x));
 
 /** The numbers of runs of a random method at one point of the search. */
-const searchRuns = (size: number, work: number) => ({
-  target: clamp(Math.round(2 ** 12 / size), 4, 12),
-  most: work / 4 / (size + START),
+const searchRuns = (size: number, { work, sampling = 2 ** 12 }: Pick<LevelBudget, 'work' | 'sampling'>): Runs => ({
+  target: clamp(Math.round(sampling / size), 4, 12),
+  most: Math.min(work / 4, 40 * sampling) / (size + START),
 });
 
 /** Returns the logarithm of a coordinate from its limits. */
@@ -81,6 +84,8 @@ export class ProfileSearch {
    */
   readonly measurements: Measurement[] = [];
   evaluations = 0;
+  /** The number of random points and neighbors that were proposed, including the inadmissible ones. */
+  protected triedPoints = 0;
   /**
    * The families take turns across levels and profiles, since one level may explore fewer points than there are
    * families.
@@ -89,11 +94,13 @@ export class ProfileSearch {
   private readonly random: Stream;
   readonly space: ScalingSpace;
   readonly meter: RatioMeter;
+  readonly sizes: RunSizes;
 
   /** @param termCount - The number of terms of the bound that are searched separately. */
   constructor(space: ScalingSpace, meter: RatioMeter, seed: number, termCount = 1) {
     this.space = space;
     this.meter = meter;
+    this.sizes = new RunSizes(space, meter);
     this.random = stream(seed, space.underTest.seedName, 'profiles');
     this.profiles = space.directions.flatMap((direction) => {
       const isOptional = space.families.some(({ coordinates }) =>
@@ -110,11 +117,11 @@ export class ProfileSearch {
     const families = this.space.families.filter(({ coordinates }) =>
       coordinates.some(({ key }) => key === profile.direction.key),
     );
-    const found: Measurement[] = [];
+    const found = this.bestOfEach(families, this.knownPoints(profile, level));
     const visited = new Set<string>();
     const end = workDone() + budget.work * WORK_PER_ITERATION;
     const evaluate = (point: Point): void => {
-      const size = this.space.size(point);
+      const size = this.sizes.at(point);
       const key = JSON.stringify([families.indexOf(point.family), point.logs, point.data]);
       if (
         size > budget.longestRun / (this.meter.isRandom ? 4 : 1) ||
@@ -124,7 +131,7 @@ export class ProfileSearch {
       )
         return;
       visited.add(key);
-      const measured = this.measure(point, profile.term, 'search', searchRuns(size, budget.work));
+      const measured = this.measure(point, profile.term, 'search', searchRuns(size, budget));
       if (measured) found.push(measured);
     };
     for (const point of this.continuations(profile, level)) evaluate(point);
@@ -136,7 +143,8 @@ export class ProfileSearch {
     this.warmStarts(profile, level, isGlobal).forEach(evaluateIfAffordable);
     // Among many coordinates, a few random points rarely include the problem that is extreme in this direction only.
     if (isGlobal && level > BOX_LEVELS)
-      for (const family of families) evaluate(this.stretched(profile, this.unitPoint(family), level));
+      for (const family of families)
+        evaluate(this.stretched(profile, this.space.unitPoint(family, this.random), level));
     for (let i = 0; i < budget.evaluations && workDone() < end; i++) {
       const isExploring = isGlobal && i < budget.evaluations / 2;
       const family = families[(isExploring ? this.explorations++ : i) % families.length];
@@ -144,20 +152,19 @@ export class ProfileSearch {
       const isNew = !best || (isExploring && this.random.uniform() < (profile.maxima.length > 0 ? 0.25 : 0.6));
       const point = isNew ? this.randomPoint(profile, family, level) : this.neighbor(profile, best.point, isGlobal);
       evaluate(point);
+      this.triedPoints++;
     }
     if (found.length === 0) return false;
     const maximum = this.unbiasedMaximum(found, budget, isGlobal);
     append(this.measurements, this.meter.isRandom ? [maximum] : found);
-    profile.runnersUp = families.flatMap(
-      (family) => this.best(found.filter(({ point }) => point.family === family)) ?? [],
-    );
+    profile.runnersUp = this.bestOfEach(families, found);
     profile.maxima.push(maximum);
     return true;
   }
 
   /** Measures one point that belongs to no profile. */
   probe(point: Point, budget: Omit<LevelBudget, 'evaluations'>): Measurement | undefined {
-    const measured = this.measure(point, undefined, 'search', searchRuns(this.space.size(point), budget.work));
+    const measured = this.measure(point, undefined, 'search', searchRuns(this.sizes.at(point), budget));
     if (!measured) return undefined;
     const unbiased = this.unbiasedMaximum([measured], budget, false);
     this.measurements.push(unbiased);
@@ -175,20 +182,43 @@ export class ProfileSearch {
     return isOptional && (maxima.findLast(inBox)?.low ?? 0) <= 1.2 * largest;
   }
 
-  /** Returns a point of a family with every coordinate at 1. */
-  unitPoint(family: Family): Point {
-    const logs = Object.fromEntries(family.coordinates.map(({ key }) => [key, 0]));
-    return { family, level: 1, logs, data: this.space.randomData(family, this.random) };
+  /**
+   * Returns the ratio at a point, or undefined if it violates a hypothesis or is far more costly than predicted.
+   *
+   * @param purpose - Names the random numbers. Measurements with the same purpose share them.
+   */
+  measure(point: Point, term: number | undefined, purpose: string, runs: Runs): Measurement | undefined {
+    const size = this.sizes.at(point);
+    const testCase = this.space.testCase(point);
+    if (!testCase) {
+      countWork(REJECTED_WORK);
+      return undefined;
+    }
+    const count = Math.max(runs.target, runs.most);
+    const limit = Math.min(workLeft() + WORK_PER_SECOND, SLACK * count * (size + START) * this.sizes.unit);
+    const start = workDone();
+    const finished = abortingAfter(limit, () => attemptFarOut(() => this.meter.measure(testCase, purpose, runs, term)));
+    const ratio = finished?.value;
+    const work = (workDone() - start) / (ratio?.runs ?? runs.target);
+    if (ratio || !finished) this.sizes.record(point, work);
+    if (ratio) this.evaluations++;
+    return ratio && { ...ratio, point, testCase, term, size, work };
   }
 
-  private measure(point: Point, term: number | undefined, purpose: string, runs: { target: number; most: number }) {
-    const testCase = this.space.testCase(point);
-    // The size of a run underestimates its work if the iterations get more expensive, as in BFGS.
-    const measure = () => testCase && attempt(() => this.meter.measure(testCase, purpose, runs, term));
-    const ratio = abortingAfter(workLeft() + WORK_PER_SECOND, measure)?.value;
-    if (ratio) this.evaluations++;
-    if (!testCase) countWork(REJECTED_WORK);
-    return ratio && { ...ratio, point, testCase: testCase!, term, size: this.space.size(point) };
+  /** The logarithms between which a coordinate stays at a level. That of the profile is at the end of its range. */
+  protected rangeOf({ direction }: Profile, { key, limits }: Coordinate, level: number): readonly [number, number] {
+    const [low, high] = limits(level);
+    if (key !== direction.key) return [low, high];
+    return direction.sign > 0 ? [high, high] : [low, low];
+  }
+
+  /** The earlier measurements from which a level of a profile starts, besides the maxima that it continues. */
+  protected knownPoints(_profile: Profile, _level: number): Measurement[] {
+    return [];
+  }
+
+  private bestOfEach(families: readonly Family[], measurements: readonly Measurement[]): Measurement[] {
+    return families.flatMap((family) => this.best(measurements.filter(({ point }) => point.family === family)) ?? []);
   }
 
   /** Of two points with about the same ratio, the cheaper one is better. */
@@ -223,17 +253,15 @@ export class ProfileSearch {
     return again(winner, `level ${winner.point.level}`, clamp(remeasuring / winner.size, 16, 256));
   }
 
-  /** Builds a point within the limits of a level, with the coordinate of the profile at the end of its range. */
-  private pointInBox(
-    { direction }: Profile,
-    from: Pick<Point, 'family' | 'data'>,
-    level: number,
-    choice: LogChoice,
-  ): Point {
-    const logOf = ({ key, isOptional, limits }: Coordinate): number => {
-      const [low, high] = limits(level);
-      if (key === direction.key) return direction.sign > 0 ? high : low;
-      return isOptional ? 0 : clamp(choice(key, low, high), low, high);
+  /** Builds a point within the ranges of a level. */
+  private pointInBox(profile: Profile, from: Pick<Point, 'family' | 'data'>, level: number, choice: LogChoice): Point {
+    const logOf = (coordinate: Coordinate): number => {
+      const [low, high] = this.rangeOf(profile, coordinate, level);
+      const isOwn = coordinate.key === profile.direction.key;
+      if (isOwn && low === high) return low;
+      return coordinate.isOptional && !isOwn
+        ? 0
+        : clamp(choice(coordinate.key, ...coordinate.limits(level)), low, high);
     };
     const logs = Object.fromEntries(from.family.coordinates.map((coordinate) => [coordinate.key, logOf(coordinate)]));
     return { family: from.family, data: from.data, level, logs };
@@ -294,7 +322,10 @@ export class ProfileSearch {
   private neighbor(profile: Profile, point: Point, isGlobal: boolean): Point {
     const { random, space } = this;
     const { family, logs, level } = point;
-    const free = family.coordinates.filter(({ key, isOptional }) => key !== profile.direction.key && !isOptional);
+    const free = family.coordinates.filter((coordinate) => {
+      const [low, high] = this.rangeOf(profile, coordinate, level);
+      return coordinate.key === profile.direction.key ? low < high : !coordinate.isOptional;
+    });
     // A scenario that does not scale changes its instance only in the global search, since the constant may depend on
     // it.
     if (Object.keys(point.data).length > 0 && isGlobal && (free.length === 0 || random.index(2) === 0))

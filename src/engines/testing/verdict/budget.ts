@@ -5,7 +5,7 @@ import type { Effort } from '../../../model/simulation/effort.ts';
 import { LEVELS } from '../../../model/simulation/effort.ts';
 import type { BudgetPart } from './verdict.ts';
 
-/** The fractions of the total. A part that finishes early passes nothing on, so the parts can run in any order. */
+/** The fractions of the total. */
 const SHARES: Readonly<Record<BudgetPart, number>> = {
   'random tests': 0.25,
   'O(...) claims': 0.2,
@@ -39,8 +39,7 @@ export const confirming = <T>(effort: Effort, test: () => T): T =>
 
 /** The budget of one check. */
 export class Budget {
-  /** The work of the parts so far. */
-  spent = 0;
+  private readonly work = new Map<BudgetPart, number>();
   private readonly cut = new Set<BudgetPart>();
   private readonly effort: Effort;
 
@@ -48,12 +47,23 @@ export class Budget {
     this.effort = effort;
   }
 
-  /** Runs a part within its share. If the caller limits the whole check, half of the rest is kept for later parts. */
-  run<T>(part: BudgetPart, compute: () => T): T {
+  /** The work of the parts so far. */
+  get spent(): number {
+    return this.work.values().reduce((sum, work) => sum + work, 0);
+  }
+
+  /**
+   * Runs a part within its share. If the caller limits the whole check, half of the rest is kept for later parts.
+   *
+   * @param finished - Parts that will not run again. What they have left of their shares is added.
+   */
+  run<T>(part: BudgetPart, compute: () => T, finished: readonly BudgetPart[] = []): T {
+    const shareOf = (name: BudgetPart): number => SHARES[name] * this.effort.work;
+    const left = finished.reduce((sum, other) => sum + Math.max(0, shareOf(other) - (this.work.get(other) ?? 0)), 0);
     const start = workDone();
-    const { value, isCutShort } = withBudget(Math.min(SHARES[part] * this.effort.work, workLeft() / 2), compute);
+    const { value, isCutShort } = withBudget(Math.min(shareOf(part) + left, workLeft() / 2), compute);
     if (isCutShort) this.cut.add(part);
-    this.spent += workDone() - start;
+    this.work.set(part, (this.work.get(part) ?? 0) + workDone() - start);
     return value;
   }
 

@@ -31,6 +31,11 @@ const DRAWS_FOR_MEAN = 2000;
 const DRAWS_FOR_ALL = 500;
 /** A sample without the rare value of a noise would have a wrong mean, and no variance to explain it. */
 const RARE_DRAWS = 30;
+/**
+ * The largest sample. Beyond the rarity 1,024 it could miss the rare value, so only the conditions on every draw are
+ * tested then, and not those on a mean. The full sample for the rarity 8,192 would take over a minute.
+ */
+const MAX_DRAWS = 1024 * RARE_DRAWS;
 /** At the iterates of a run, each sample may be a call to another process. */
 const DRAWS_AT_GIVEN_POINTS = 200;
 
@@ -73,6 +78,7 @@ class ConditionSearch {
    */
   private readonly isRandom: boolean;
   private readonly isExact: boolean;
+  private readonly skipsMeans: boolean;
   private readonly samples: TestPoints;
   private points: readonly Vector[] = [];
   private readonly code: CompiledCondition;
@@ -82,7 +88,7 @@ class ConditionSearch {
   constructor(
     code: CompiledCondition,
     constants: Readonly<Record<string, number>>,
-    { problem, noise }: ProblemSetup,
+    { problem, noise, compressor }: ProblemSetup,
     interpretation: Interpretation,
     stream: Stream,
     target: string,
@@ -108,7 +114,10 @@ class ConditionSearch {
     const start = vectorFrom(problem!.start);
     this.run = frameOf(room, { space, oracle: this.samples.oracle, start, streams }, given);
     const usual = quantifiers.some(({ kind }) => kind === 'draw') ? DRAWS_FOR_ALL : DRAWS_FOR_MEAN;
-    const forRareValue = Math.ceil(RARE_DRAWS * (noise?.additive?.rarity ?? noise?.dependentRarity ?? 0));
+    const rarity = Math.max(noise?.additive?.rarity ?? noise?.dependentRarity ?? 0, compressor?.rarity ?? 0);
+    const needed = Math.ceil(RARE_DRAWS * rarity);
+    this.skipsMeans = needed > MAX_DRAWS && !this.isExact;
+    const forRareValue = this.skipsMeans ? 0 : needed;
     const draws = problem!.testPoints ? DRAWS_AT_GIVEN_POINTS : Math.max(usual, forRareValue);
     this.run.indices[DRAWS_SLOT] = this.isExact ? oracle.components : draws;
     if (room.isCounted) this.run.indices[COUNT_SLOT] = oracle.components;
@@ -165,6 +174,7 @@ class ConditionSearch {
   private violation(): string | undefined {
     const { code, run } = this;
     for (const { is, lesser, greater, roundingError: off, samplingErrors: errorSlots } of code.relations) {
+      if (this.skipsMeans && errorSlots.length > 0) continue;
       const a = asNumber(lesser(run));
       const b = asNumber(greater(run));
       const over = is === 'equal to' ? Math.abs(a - b) : a - b;

@@ -32,6 +32,13 @@ describe('a true order', () => {
     expect(order).toMatchObject({ status: 'bounded', dependsOn: ['L', 'x0'] });
   });
 
+  it('names a constant of an assumption that stayed fixed', () => {
+    const heavy = { assumes: [...CONVEX.assumes, 'unbiased', 'noise-moment(p, sigma)'], method: 'x+ = x - g(x)/L' };
+    const verdict = check(define(heavy, 'E[dist] = O(D + T*sigma/L)'), { quick: true });
+    expect(verdict.order).toMatchObject({ status: 'bounded', fixed: [{ symbol: 'p' }] });
+    expect(explainVerdict(verdict)).toMatch(/Stayed fixed +p in \[1.25, 2\]/);
+  });
+
   it.each(
     oneIn(3, [
       [STRONGLY_CONVEX, 'gap <= eps after O(L/mu*log(Delta/eps)) steps'],
@@ -46,10 +53,16 @@ describe('a true order', () => {
 describe('a false order', () => {
   const tooFast = define(CONVEX, 'gap ≲ L*D^2/k^2');
 
-  it('grows, which is inconclusive, and names the missing factor', () => {
+  it('grows, which is inconclusive, with a table that gives the ratio again', () => {
     const verdict = check(tooFast);
     expect(verdict).toMatchObject({ verdict: 'inconclusive', order: { growth: { direction: 'T' } } });
-    expect(explainVerdict(verdict)).toMatch(/^GROWS.*seems to miss a factor T\n/s);
+    expect(explainVerdict(verdict)).toMatch(/^GROWS.*grows like T\n +Family +T /s);
+    const { family = [] } = verdict.order!;
+    expect(family).toHaveLength(5);
+    for (const { values, left, ratio } of family) {
+      const { L, D, T } = values;
+      expect(ratio / (left / ((L * D ** 2) / T ** 2))).toBeCloseTo(1, 9);
+    }
   });
 
   it('is violated beyond a given constant, with a counterexample that can be replayed', () => {

@@ -115,6 +115,14 @@ describe('with too little work', () => {
     }
   });
 
+  it('a true O(...) claim is not bounded either', () => {
+    const stated = descent('gap = O(L*D^2/k)');
+    const test = () => testAsymptoticClaim(setUp(stated).runner, stated.asymptoticClaims[0]);
+    const { order, reason } = withBudget(300 * WORK_PER_TEST_CASE, test).value;
+    expect([order.status, order.family?.length]).toEqual(['inconclusive', 1]);
+    expect(reason).toContain('unfinished');
+  });
+
   it('the proof search names its budget', () => {
     const stated = descent('gap <= L*D^2/(2*k) when k >= 1');
     expect(proveClaim(stated, stated.claims[0], { work: 1 })).toMatchObject({
