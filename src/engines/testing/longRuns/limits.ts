@@ -16,7 +16,7 @@ import { isOfFamily } from '../../../model/simulation/setup/hypotheses.ts';
 import { writtenText } from '../../../model/simulation/text/describe.ts';
 
 /** The weights of the scales. Other stages search the dimension and rare spikes too. */
-const SCALES = { components: 0.7, 'inverse spectral gap': 1, dimension: 0.3, rarity: 0.5 };
+const SCALES = { components: 0.7, 'inverse spectral gap': 1, dimension: 0.3, rarity: 0.5, 'escape time': 0.15 };
 type LimitScale = keyof typeof SCALES;
 
 /** An end of the range of a parameter, or a scale of the problem that tends to infinity. */

@@ -73,8 +73,6 @@ const FIRST_RUN = { fraction: 0.1, least: 0.02 * WORK_PER_SECOND };
 /** The fraction of the work for a sampling computation, whose own code is only partly counted. */
 const COMPUTATION_FRACTION = 0.5;
 const BATCH_SIZE = 32;
-/** An average with the usual weight 0.999 has forgotten its start after this many iterations. */
-const UNDERFLOW_HORIZON = 8192;
 
 export interface RaceOptions {
   readonly seed: number;
@@ -88,8 +86,8 @@ export interface RaceOptions {
   readonly pool: readonly LabeledTestCase[];
   /** Receives a test case that appears to violate a claim. Returns whether that claim needs no further suspects. */
   onSuspect(claim: number, testCase: TestCase): boolean;
-  /** Receives the long versions of the runs in which a claim's left side has underflowed, the cheapest first. */
-  onUnderflow?(claim: number, testCases: Iterable<TestCase>): void;
+  /** Receives the runs in which a claim's left side has underflowed, the cheapest first, for any horizon. */
+  onUnderflow?(claim: number, underflowed: (T: number) => Iterable<TestCase>): void;
 }
 
 /** Tests whether a claim is an inequality about a run that can be lengthened. */
@@ -255,7 +253,7 @@ class Race {
         T,
         this.workLeft() * Math.max(FRACTION_PER_HORIZON, 1 / (later.length - i)),
       );
-    for (const claim of this.openClaims) this.options.onUnderflow?.(claim, this.underflowed(explored, claim));
+    for (const claim of this.openClaims) this.options.onUnderflow?.(claim, (T) => this.underflowed(explored, claim, T));
     return this.trials;
   }
 
@@ -270,8 +268,8 @@ class Race {
     return this.trials;
   }
 
-  private *underflowed(contestants: readonly Contestant[], claim: number): Generator<TestCase> {
-    const T = Math.min(UNDERFLOW_HORIZON, this.horizons.at(-1)!);
+  private *underflowed(contestants: readonly Contestant[], claim: number, horizon: number): Generator<TestCase> {
+    const T = Math.min(horizon, this.horizons.at(-1)!);
     const silent = contestants.filter(({ trial }) => !trial.isRandom && trial.underflowed.has(claim));
     for (const { positions } of silent.toSorted((a, b) => a.trial.work - b.trial.work)) {
       const testCase = this.build(positions, T);
