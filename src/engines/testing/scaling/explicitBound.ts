@@ -1,10 +1,10 @@
 /**
  * Tests an explicit bound at long horizons, high dimensions, large condition numbers and rare events.
  *
- * The search over scales (`scaleSearch.ts`) maximizes the ratio on larger and larger problems. A ratio measured/bound above 1 is an
- * excess, and is confirmed. A ratio that keeps growing is evidence against the bound, however small it still is. The
- * rest of the budget goes to single probes where an excess can hide without a trend. Sizes are in iterations of a
- * method with one short vector.
+ * The search over scales (`scaleSearch.ts`) maximizes the ratio on larger and larger problems. A ratio measured/bound
+ * above 1 is an excess, and is confirmed. A ratio that keeps growing is evidence against the bound, however small it
+ * still is. The rest of the budget goes to single probes where an excess can hide without a trend. Sizes are in
+ * iterations of a method with one short vector.
  */
 
 import { maxOf } from '../../../common/arrays.ts';

@@ -3,8 +3,8 @@
  *
  * It maximizes the ratio level by level (`profiles.ts`), and after each level aims rays from the most promising maxima.
  * The maxima themselves are no evidence of growth, since they also rise when the search merely gets better. The claim
- * grows only if a ray keeps its slope to the end (`growth.ts`), and exceeds the record: the largest ratio of the maxima,
- * and of the rays that have leveled off. Below the record, the bound may just be getting less loose.
+ * grows only if a ray keeps its slope to the end (`growth.ts`), and exceeds the record: the largest ratio of the
+ * maxima, and of the rays that have leveled off. Below the record, the bound may just be getting less loose.
  *
  * All ratios here are taken to the largest term of the bound, which is a power of s along a ray. The ratio to a sum
  * approaches its limit so slowly that it seems to grow.
@@ -199,7 +199,9 @@ export class OrderSearch extends ProfileSearch implements Sampler {
     this.record = Math.max(this.record, maxOf(measurements.map((measured) => this.toLargestTerm(measured).low)));
   }
 
-  /** The four profiles whose ratio would be largest if it rose twice more as it just did. Only the first may be flat. */
+  /**
+   * The four profiles whose ratio would be largest if it rose twice more as it just did. Only the first may be flat.
+   */
   private candidates(): Profile[] {
     const ratio = ({ maxima }: Profile, index: number): number => {
       const maximum = maxima.at(index);
@@ -231,8 +233,8 @@ export class OrderSearch extends ProfileSearch implements Sampler {
   }
 
   /**
-   * Aims and follows rays from the maximum of a profile. A ray that only leads to a higher plateau gives the base of the
-   * next one. The first rays keep the size of the runs. They use up the slack of the base, which a later ray would
+   * Aims and follows rays from the maximum of a profile. A ray that only leads to a higher plateau gives the base of
+   * the next one. The first rays keep the size of the runs. They use up the slack of the base, which a later ray would
    * otherwise show as a rise up to its aim.
    */
   private pursue(profile: Profile): void {
