@@ -6,33 +6,28 @@
  * The error is also the same from nearby starts, since it is that of rounding eta to their last digit.
  */
 
-import type { Claim } from '../../../model/definitions/claim.ts';
-import {
-  type ComparisonMode,
-  type ComparisonRecord,
-  comparisonKey,
-  comparisonRecords,
-} from '../../../model/simulation/compare/comparisonRecords.ts';
+import { comparisonKey, comparisonRecords } from '../../../model/simulation/compare/comparisonRecords.ts';
 import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
+import { type Doubt, EXPLAINED } from './doubt.ts';
 
-/** Keeps the comparisons of one run that still fail if the rounding errors of all measures are estimated. */
-export function survivesCancellation(
-  { underTest, seed, effort }: TestRunner,
-  claim: Claim,
-  records: readonly ComparisonRecord[],
-  mode: ComparisonMode,
-): readonly ComparisonRecord[] {
-  const { theorem } = underTest;
-  if (records.length === 0 || !theorem.measures.some((measure) => measure.startWithRoundingOnRequest)) return records;
-  const measures = theorem.measures.map((measure) => ({
-    startWithRounding: measure.startWithRoundingOnRequest,
-    ...measure,
-  }));
-  const careful = new TestRunner({ ...underTest, theorem: { ...theorem, measures } }, seed, effort);
-  const [{ entry, run }] = records;
-  const explained = comparisonRecords(careful, claim, entry, { run, mode, only: records }).filter(
-    ({ comparison }) => comparison.outcome === 'close' || comparison.outcome === 'skipped',
-  );
-  const keys = new Set(explained.map(comparisonKey));
-  return records.filter((record) => !keys.has(comparisonKey(record)));
-}
+/** Repeats the run with estimates of the rounding errors of all measures. A real excess is larger than these. */
+export const cancellation: Doubt = {
+  about: 'excess in float64',
+  examine({ runner: { underTest, seed, effort }, claim, mode }, records) {
+    const { theorem } = underTest;
+    if (!theorem.measures.some((measure) => measure.startWithRoundingOnRequest)) return () => undefined;
+    const measures = theorem.measures.map((measure) => ({
+      startWithRounding: measure.startWithRoundingOnRequest,
+      ...measure,
+    }));
+    const careful = new TestRunner({ ...underTest, theorem: { ...theorem, measures } }, seed, effort);
+    const [{ entry, run }] = records;
+    const explained = comparisonRecords(careful, claim, entry, { run, mode, only: records }).filter(
+      ({ comparison }) => comparison.outcome === 'close' || comparison.outcome === 'skipped',
+    );
+    const keys = new Set(explained.map(comparisonKey));
+    // Cancellation does not explain a side that is not finite.
+    return (record) =>
+      keys.has(comparisonKey(record)) && record.comparison.outcome !== 'undefined' ? EXPLAINED : undefined;
+  },
+};

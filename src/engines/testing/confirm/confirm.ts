@@ -20,18 +20,14 @@
  *     'unknown'    if neither has happened at 240 digits, as when a side is NaN, or if confirming it is over budget.
  *
  * "Snapped" means that a value within rounding of a jump, as in floor or a comparison, is taken to be at the jump.
- * A violation must also survive the errors of constants that were computed in float64, and a closed formula of numbers
- * must fail in interval arithmetic. If the run or x* exists in float64 only, `decideInFloat64` requires a clear margin,
+ * A violation must also survive each reason for doubt in `doubts.ts`, and a closed formula of numbers must fail in
+ * interval arithmetic. If the run or x* exists in float64 only, `decideInFloat64` requires a clear margin,
  * or else measures the rounding errors of a solver (`solverRounding.ts`).
  */
 
 import { maxOf } from '../../../common/arrays.ts';
 import { UnsupportedError } from '../../../common/errors.ts';
 import { abortingAfter, noteCutShort } from '../../../common/work.ts';
-import { conjunction } from '../../../language/ir/build.ts';
-import { freeSymbols } from '../../../language/ir/formula.ts';
-import type { Expr } from '../../../language/ir/nodes.ts';
-import { conjuncts, isApply } from '../../../language/ir/traverse.ts';
 import { iterationText } from '../../../language/print/notation.ts';
 import type { Claim } from '../../../model/definitions/claim.ts';
 import type { Precision } from '../../../model/simulation/arithmetics.ts';
@@ -48,7 +44,7 @@ import { failureEvents } from '../../../model/simulation/compare/exactProbabilit
 import { hasSolverDiverged } from '../../../model/simulation/run/rowStates.ts';
 import { catchUnsupported, type TestRunner } from '../../../model/simulation/run/testRunner.ts';
 import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
-import { measuredSymbols, type TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
+import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 import {
   ACCUMULATED_ERROR,
   COMPUTATION_ERROR,
@@ -56,21 +52,20 @@ import {
   EXTERNAL_ULPS_PER_STEP,
   FLOAT_MARGIN,
   ROUNDING_DECAY,
-  STRICT_TOLERANCE,
 } from '../../../model/simulation/tolerances.ts';
 import { overflowCount } from '../../../numerics/overflow.ts';
 import { instanceScale } from '../dimensions/instanceScale.ts';
 import { confirmationLimit } from '../verdict/budget.ts';
 import { FLOAT_DIGITS, type Violation } from '../verdict/claimResult.ts';
-import { survivesCancellation } from './cancellation.ts';
+import { dependsOnRun, isStrict, withConditions } from './conditions.ts';
 import { probabilityText, survivesRounding } from './confirmProbability.ts';
+import type { Comparing } from './doubt.ts';
+import { applyDoubts } from './doubts.ts';
 import { haveSameExcess, isAtLeast } from './excess.ts';
-import { testHypotheses } from './hypothesisGate.ts';
-import { hasExactSolution, survivesLooserConstants, survivesUncertainty } from './inexactData.ts';
+import { hasExactSolution } from './inexactData.ts';
 import { decideWithIntervals } from './intervalDecision.ts';
-import { isSimilarExcess, survivesJitter } from './jitter.ts';
+import { isSimilarExcess } from './jitter.ts';
 import { breaksDownLate } from './notFinite.ts';
-import { findMeasuredViolation } from './solverRounding.ts';
 
 /** Digits of the first high-precision run. */
 export const PRECISE_DIGITS = 60;
@@ -143,8 +138,9 @@ export function decide(
     decision.isUndefined &&
     records.every(({ comparison }) => comparison.outcome === 'undefined');
   const mayBeDiscarded = (): boolean => breaksDownLate(claim, comparisonRecords(runner, claim, entry, { run, mode }));
-  const doubts = { ...(isOverflow && { isOverflow }), ...(isOnlyUndefined && { mayBeDiscarded }) };
-  return testHypotheses(runner, records[0]) || { ...decision, ...doubts };
+  const caveats = { ...(isOverflow && { isOverflow }), ...(isOnlyUndefined && { mayBeDiscarded }) };
+  const [objection] = applyDoubts('any', { runner, claim, mode, precision: 'float64' }, [records[0]]).objections;
+  return objection ?? { ...decision, ...caveats };
 }
 
 /**
@@ -289,8 +285,8 @@ function decideEvent(runner: TestRunner, claim: Claim, record: ComparisonRecord)
   const directedEvents = directed.flatMap((arithmetic) => eventIn(arithmetic.precision, unconditional) ?? []);
   if (!floatEvent || directedEvents.length < directed.length) return undecided;
   if (!survivesRounding(floatEvent, [snapped, ...directedEvents])) return undecided;
-  const survives = survivesLooserConstants(runner, unconditional, [record], { mode, precision });
-  if (!survives(record, comparison)) return undecided;
+  const comparing: Comparing = { runner, claim: unconditional, mode, precision };
+  if (applyDoubts('precise excess', comparing, [{ ...record, comparison }]).objections.length > 0) return undecided;
   const sides = { measured: probabilityText(comparison), bound: comparison.rightText };
   return { outcome: 'violated', violation: { mode, record, ...sides, digits, arithmetic: 'stochastic' } };
 }
@@ -412,17 +408,17 @@ function decideWithInexactData(
     const cause = new UnsupportedError('the minimizer is known to float64 accuracy only');
     return decideInFloat64(runner, claim, records, mode, cause);
   }
-  const { precision } = confirmed[0].history.at(-REQUIRED_AGREEMENTS)!.arithmetic;
-  const survives = survivesLooserConstants(runner, { ...unconditional, nonNegative: false }, records, {
-    mode,
-    precision,
+  const agreed = confirmed.map(({ history }) => history.at(-REQUIRED_AGREEMENTS)!);
+  const precise = records.map((record, i) => ({ ...record, comparison: agreed[i].comparison! }));
+  const { precision } = agreed[0].arithmetic;
+  const comparing: Comparing = { runner, claim: { ...unconditional, nonNegative: false }, mode, precision };
+  const [survivor] = applyDoubts('precise excess', comparing, precise).survivors;
+  if (!survivor) return { outcome: 'holds' };
+  const i = precise.indexOf(survivor);
+  return violated(records[i], survivor.comparison, mode, {
+    digits: agreed[i].arithmetic.digits,
+    arithmetic: 'stochastic',
   });
-  for (const { record, history } of confirmed) {
-    const { arithmetic, comparison } = history.at(-REQUIRED_AGREEMENTS)!;
-    if (survives(record, comparison!))
-      return violated(record, comparison!, mode, { digits: arithmetic.digits, arithmetic: 'stochastic' });
-  }
-  return { outcome: 'holds' };
 }
 
 const describeLocation = ({ entry, at }: ComparisonRecord, { notation, lead }: Claim): string =>
@@ -438,43 +434,6 @@ function undefinedReason(record: ComparisonRecord, claim: Claim): string {
 function hasNoFiniteSide({ history }: Suspect): boolean {
   const comparison = history.at(0)?.comparison;
   return comparison?.outcome === 'undefined' && !Number.isFinite(comparison.left) && !Number.isFinite(comparison.right);
-}
-
-const conditionsOf = (claim: Claim): readonly Expr[] => (claim.when ? conjuncts(claim.when) : []);
-
-/** The claim with only some conjuncts of its condition. */
-function withConditions(claim: Claim, keep: (condition: Expr) => boolean): Claim {
-  const conditions = conditionsOf(claim).filter(keep);
-  return { ...claim, when: conjunction(conditions) };
-}
-
-const isStrict = (condition: Expr): boolean => isApply(condition, '<', '>');
-
-const dependsOnRun = ({ underTest }: TestRunner, condition: Expr): boolean =>
-  freeSymbols(condition).some((symbol) => measuredSymbols(underTest).has(symbol));
-
-/**
- * Returns the keys of the comparisons that meet the condition of a claim only within rounding, such as
- * `gradSquared > 0` after convergence. There, rounding also decides the comparisons inside the method.
- */
-function barelyApplicable(
-  runner: TestRunner,
-  claim: Claim,
-  { entry, run }: ComparisonRecord,
-  mode: ComparisonMode,
-): Set<string> {
-  const strict = conditionsOf(claim).filter((condition) => isStrict(condition) && dependsOnRun(runner, condition));
-  const keys = strict.flatMap((inequality) => {
-    const [left, right] = isApply(inequality, '>') ? inequality.args : inequality.args.toReversed();
-    const condition: Claim = { ...claim, left, is: '>=', right, scale: undefined, nonNegative: false };
-    const records = comparisonRecords(runner, condition, entry, { run, mode });
-    const sizes = records.map(({ comparison }) => Math.abs(comparison.left)).filter(Number.isFinite);
-    const magnitude = Math.max(instanceScale(runner.underTest, condition, entry.testCase), maxOf(sizes));
-    return records
-      .filter(({ comparison }) => comparison.left - comparison.right <= STRICT_TOLERANCE * magnitude)
-      .map(comparisonKey);
-  });
-  return new Set(keys);
 }
 
 /**
@@ -506,19 +465,18 @@ function decideInFloat64(
     ({ comparison }) => comparison.outcome === 'violated' && hasSolverDiverged(underTest, comparison.left),
   );
   if (diverged) return violated(diverged, diverged.comparison, mode, { digits: FLOAT_DIGITS });
-  const borderline = exceeding.length > 0 ? barelyApplicable(runner, claim, exceeding[0], mode) : undefined;
-  const applicable = exceeding.filter((record) => !borderline!.has(comparisonKey(record)));
-  const remaining = survivesUncertainty(runner, claim, survivesCancellation(runner, claim, applicable, mode), mode);
+  const comparing: Comparing = { runner, claim, mode, precision: 'float64' };
+  const remaining = applyDoubts('excess in float64', comparing, exceeding).survivors;
   // Of the others, only a clear excess refutes the claim.
   const decisive = remaining.find(({ comparison }) => comparison.outcome === 'violated' && isClear(comparison));
   const violating = decisive ?? remaining.find(({ comparison }) => comparison.outcome === 'violated');
-  // A real excess persists when the initial point moves by a few rounding errors.
-  const isRounding = violating && !survivesJitter(runner, claim, violating, mode);
-  // The margins above are for inexact data. On exact data, a solver's rounding errors are measured.
-  const refuting = (!isRounding && decisive) || findMeasuredViolation(runner, claim, records, mode);
+  const isRounding = violating && applyDoubts('best excess in float64', comparing, [violating]).objections.length > 0;
+  // The margins above are for inexact data. On exact data, a solver's rounding errors are measured instead.
+  const refuting =
+    (!isRounding && decisive) || applyDoubts('small excess of a solver', comparing, records).survivors.at(0);
   if (refuting) return violated(refuting, refuting.comparison, mode, { digits: FLOAT_DIGITS });
   if (isRounding) return { outcome: 'holds' };
-  const notFinite = applicable.find(({ comparison }) => comparison.outcome === 'undefined');
+  const notFinite = remaining.find(({ comparison }) => comparison.outcome === 'undefined');
   if (notFinite) return { outcome: 'unknown', reason: undefinedReason(notFinite, claim), isUndefined: true };
   if (remaining.length === 0) return { outcome: 'holds' };
   return { outcome: 'unknown', reason: `attained to float64 rounding; not decided further: ${cause.message}` };

@@ -13,8 +13,7 @@ import type { Measurements } from '../../../model/definitions/theorem.ts';
 import { AXES, conditionAssumption, fieldOf, isCondition } from '../../../model/problems/assumption.ts';
 import type { Facts } from '../../../model/problems/facts.ts';
 import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
-import { type Precision, preciseField, roughField } from '../../../model/simulation/arithmetics.ts';
-import type { Comparison } from '../../../model/simulation/compare/compare.ts';
+import { preciseField, roughField } from '../../../model/simulation/arithmetics.ts';
 import {
   type ComparisonMode,
   type ComparisonRecord,
@@ -30,6 +29,7 @@ import { variableFor } from '../../../model/simulation/text/describe.ts';
 import { CONSTANT_ERROR, EXACT_RESIDUAL, NEGLIGIBLE } from '../../../model/simulation/tolerances.ts';
 import type { Scalar } from '../../../numerics/spaces/space.ts';
 import { instanceScale } from '../dimensions/instanceScale.ts';
+import { type Doubt, EXPLAINED } from './doubt.ts';
 
 /**
  * Whether f* is the value at x*, and x* is a fixed point of the proximal gradient step if f is smooth, both to 60
@@ -57,29 +57,28 @@ export function hasExactSolution(underTest: TheoremUnderTest, { instance }: Test
 
 /**
  * Repeats a high-precision run with every constant of the scenario moved by its rounding error, in the direction in
- * which it remains valid. Returns a test of whether the excess of a comparison changes by less than a factor of two.
+ * which it remains valid: a larger L, a smaller mu. A real excess changes by less than a factor of two.
  */
-export function survivesLooserConstants(
-  { underTest, seed, effort }: TestRunner,
-  claim: Claim,
-  records: readonly ComparisonRecord[],
-  options: { readonly mode: ComparisonMode; readonly precision: Precision },
-): (record: ComparisonRecord, before: Comparison) => boolean {
-  const [{ entry, run }] = records;
-  if (!AXES.some((axis) => entry.testCase.instance[axis])) return () => true;
-  const runner = new TestRunner(underTest, seed, effort, (setup) => withLooserConstants(underTest, setup));
-  const repeated = comparisonRecords(runner, claim, entry, { ...options, run, only: records });
-  const comparisons = new Map(repeated.map((record) => [comparisonKey(record), record.comparison]));
-  return (record, before) => {
-    const after = comparisons.get(comparisonKey(record));
-    // Moving a constant may leave the domain of the bound, as in sqrt(1 - eta*L), which is not evidence of rounding.
-    if (after?.outcome === 'undefined') return true;
-    if (after?.outcome !== 'violated') return false;
-    const excessAfter = preciseField.literal(String(after.excess));
-    const excessBefore = preciseField.literal(String(before.excess));
-    return Math.abs(Math.log2(preciseField.toNumber(preciseField.div(excessAfter, excessBefore)))) < 1;
-  };
-}
+export const inexactConstants: Doubt = {
+  about: 'precise excess',
+  examine({ runner: { underTest, seed, effort }, claim, mode, precision }, records) {
+    const [{ entry, run }] = records;
+    if (!AXES.some((axis) => entry.testCase.instance[axis])) return () => undefined;
+    const runner = new TestRunner(underTest, seed, effort, (setup) => withLooserConstants(underTest, setup));
+    const repeated = comparisonRecords(runner, claim, entry, { mode, precision, run, only: records });
+    const comparisons = new Map(repeated.map((record) => [comparisonKey(record), record.comparison]));
+    return (record) => {
+      const after = comparisons.get(comparisonKey(record));
+      // Moving a constant may leave the domain of the bound, as in sqrt(1 - eta*L), which is not evidence of rounding.
+      if (after?.outcome === 'undefined') return undefined;
+      if (after?.outcome !== 'violated') return EXPLAINED;
+      const excessAfter = preciseField.literal(String(after.excess));
+      const excessBefore = preciseField.literal(String(record.comparison.excess));
+      const factor = preciseField.toNumber(preciseField.div(excessAfter, excessBefore));
+      return Math.abs(Math.log2(factor)) < 1 ? undefined : EXPLAINED;
+    };
+  },
+};
 
 /** Only a declared count is exact. Any other integer may be a rounded value, as 1 - rho^2 is for rho = 1e-15. */
 function withLooserConstants({ library }: TheoremUnderTest, setup: ProblemSetup): ProblemSetup {
@@ -110,18 +109,26 @@ function withLooserConstants({ library }: TheoremUnderTest, setup: ProblemSetup)
 }
 
 /**
- * Filters comparisons of one float64 run. A violation is retained if it remains when negligible measures are replaced
- * by zero, and by the largest negligible value, and when arguments within rounding of a jump are moved onto it. Near
- * ties are always retained.
+ * A gap of 1e-17 on a problem of the scale 1 may really be 0, or 1e-15. So a violation must remain when negligible
+ * measures are replaced by zero, and by the largest negligible value, and when arguments within rounding of a jump are
+ * moved onto it. There is no objection to a near tie, or to a side that is not finite.
  */
-export function survivesUncertainty(
+export const inexactMeasures: Doubt = {
+  about: 'excess in float64',
+  examine({ runner, claim, mode }, records) {
+    const only = records.filter(({ comparison }) => comparison.outcome === 'violated');
+    const remains = only.length > 0 ? remainsViolated(runner, claim, only, mode) : () => false;
+    return (record) =>
+      ['close', 'undefined'].includes(record.comparison.outcome) || remains(record) ? undefined : EXPLAINED;
+  },
+};
+
+function remainsViolated(
   runner: TestRunner,
   claim: Claim,
-  records: readonly ComparisonRecord[],
+  only: readonly ComparisonRecord[],
   mode: ComparisonMode,
-): ComparisonRecord[] {
-  const only = records.filter(({ comparison }) => comparison.outcome === 'violated');
-  if (only.length === 0) return records.filter(({ comparison }) => comparison.outcome === 'close');
+): (record: ComparisonRecord) => boolean {
   const { underTest } = runner;
   const [{ entry, run }] = only;
   const scales = new Map(
@@ -137,9 +144,7 @@ export function survivesUncertainty(
     const repeated = comparisonRecords(runner, { ...claim, nonNegative: false }, entry, { run, mode, only, adjust });
     return new Set(repeated.filter(({ comparison }) => comparison.outcome === 'violated').map(comparisonKey));
   });
-  return records.filter(
-    (record) => record.comparison.outcome === 'close' || violations.every((names) => names.has(comparisonKey(record))),
-  );
+  return (record) => violations.every((keys) => keys.has(comparisonKey(record)));
 }
 
 /**

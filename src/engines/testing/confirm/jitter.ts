@@ -1,10 +1,8 @@
 /** Distinguishes a violation from a rounding error in float64, by perturbing the initial point. */
 
 import { hypotOf } from '../../../common/arrays.ts';
-import type { Claim } from '../../../model/definitions/claim.ts';
 import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
 import {
-  type ComparisonMode,
   type ComparisonRecord,
   comparisonKey,
   comparisonRecords,
@@ -12,6 +10,7 @@ import {
 import { TestRunner } from '../../../model/simulation/run/testRunner.ts';
 import { JITTER } from '../../../model/simulation/tolerances.ts';
 import { stream } from '../../../numerics/random.ts';
+import { type Comparing, type Doubt, EXPLAINED } from './doubt.ts';
 
 /** A rounding error reappears with about the same size and sign in roughly one of five perturbed runs. */
 const PERTURBATIONS = 4;
@@ -19,15 +18,15 @@ const PERTURBATIONS = 4;
 const MIN_RATIO = 0.5;
 
 /**
- * Tests whether a violation persists when the initial point moves by a few rounding errors. A rounding error changes
+ * A real violation persists when the initial point moves by a few rounding errors. A rounding error changes
  * completely then, however much it was amplified. This is the idea of stochastic arithmetic (Vignes, 1974).
  */
-export function survivesJitter(
-  runner: TestRunner,
-  claim: Claim,
-  record: ComparisonRecord,
-  mode: ComparisonMode,
-): boolean {
+export const amplifiedRounding: Doubt = {
+  about: 'best excess in float64',
+  examine: (comparing) => (record) => (survivesJitter(comparing, record) ? undefined : EXPLAINED),
+};
+
+function survivesJitter({ runner, claim, mode }: Comparing, record: ComparisonRecord): boolean {
   const { entry, run, comparison } = record;
   const excess = Math.abs(comparison.left - comparison.right);
   return perturbedRunners(runner).every((runner) => {

@@ -14,7 +14,6 @@
  */
 
 import { maxOf } from '../../../common/arrays.ts';
-import type { Claim } from '../../../model/definitions/claim.ts';
 import type { Method } from '../../../model/definitions/method.ts';
 import type { Oracle } from '../../../model/problems/oracle.ts';
 import type { Objective } from '../../../model/problems/problem.ts';
@@ -22,7 +21,6 @@ import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';
 import type { Similarity } from '../../../model/problems/rescaling.ts';
 import { preciseField } from '../../../model/simulation/arithmetics.ts';
 import {
-  type ComparisonMode,
   type ComparisonRecord,
   comparisonKey,
   comparisonRecords,
@@ -36,6 +34,7 @@ import { floatField, floatsOf } from '../../../numerics/spaces/float64.ts';
 import type { Vector } from '../../../numerics/spaces/space.ts';
 import { rescaled } from '../dimensions/rescaled.ts';
 import { attemptFarOut } from '../proposals/attempt.ts';
+import { type Comparing, type Doubt, EXPLAINED } from './doubt.ts';
 import { hasExactSolution } from './inexactData.ts';
 
 /** The smallest measured/bound that is examined. */
@@ -46,12 +45,18 @@ const REPETITIONS = 4;
 /** It keeps all curvatures, and adds no rounding error. */
 const ENLARGEMENT: Similarity = { value: 2 ** 60, length: 2 ** 30 };
 
-/** Returns the first comparison of one run whose excess is the solver's own, however small it is. */
-export function findMeasuredViolation(
-  runner: TestRunner,
-  claim: Claim,
+/** Objects to all comparisons but the first whose excess is shown to be the solver's own. */
+export const solverRounding: Doubt = {
+  about: 'small excess of a solver',
+  examine(comparing, records) {
+    const measured = findMeasuredViolation(comparing, records);
+    return (record) => (record === measured ? undefined : EXPLAINED);
+  },
+};
+
+function findMeasuredViolation(
+  { runner, claim, mode }: Comparing,
   records: readonly ComparisonRecord[],
-  mode: ComparisonMode,
 ): ComparisonRecord | undefined {
   const { underTest, seed, effort } = runner;
   const { method } = underTest.theorem;
