@@ -50,7 +50,7 @@ export function findInsensitiveConstants(
 
 /** Tests whether the exact worst case exceeds a bound. */
 function exceeds({ horizon, symbols, value }: ExactRecord, tested: Expr): boolean {
-  // A record has the value of R, and not the parameters of its family.
+  // For |x_0 - x*| <= R, a worst case gives the value of R, and not the parameters from which the tests compute R.
   const bound = rewrite(tested, ({ standsFor }) =>
     standsFor?.indices.length === 0 ? reference(standsFor.variable) : undefined,
   );

@@ -55,7 +55,7 @@ import {
 } from '../../../model/simulation/tolerances.ts';
 import { overflowCount } from '../../../numerics/overflow.ts';
 import { instanceScale } from '../dimensions/instanceScale.ts';
-import { confirmationLimit } from '../verdict/budget.ts';
+import { confirmationBudget } from '../verdict/budget.ts';
 import { FLOAT_DIGITS, type Violation } from '../verdict/claimResult.ts';
 import { dependsOnRun, isStrict, withConditions } from './conditions.ts';
 import { probabilityText, survivesRounding } from './confirmProbability.ts';
@@ -126,7 +126,7 @@ export function decide(
   const isClear = records.some(({ comparison }) => comparison.ratio > 1 + FLOAT_MARGIN);
   const suspects = records.map((record): Suspect => ({ record, history: [] }));
   const overflows = overflowCount();
-  const finished = abortingAfter(confirmationLimit(runner.effort, isClear), () =>
+  const finished = abortingAfter(confirmationBudget(runner.effort, isClear), () =>
     mode === 'probability' ? decideProbability(runner, claim, records) : decideExcess(runner, claim, suspects, mode),
   );
   const decision = finished?.value ?? decideOverBudget(runner, claim, suspects, mode);
@@ -354,7 +354,7 @@ export function repeatRandomRun(
   claim: Claim,
   records: readonly ComparisonRecord[],
 ): { readonly fails: boolean; readonly isPrecise: boolean } {
-  const finished = abortingAfter(confirmationLimit(runner.effort, false), () =>
+  const finished = abortingAfter(confirmationBudget(runner.effort, false), () =>
     catchUnsupported(() => failsPrecisely(runner, claim, records)),
   );
   const result = finished?.value ?? new UnsupportedError(OVER_BUDGET);

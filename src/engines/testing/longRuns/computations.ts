@@ -5,8 +5,8 @@ import { type InstanceGenerator, record, type Sizes, sample } from '../../../mod
 import type { LabeledTestCase } from '../../../model/simulation/run/testRunner.ts';
 import { withHypothesesAsRanges } from '../../../model/simulation/setup/hypotheses.ts';
 import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
-import { freeParameters, HORIZONS, seedAt, withCornerParameters } from './corners.ts';
 import { itemAt, type Positions, type TestCaseSource } from './source.ts';
+import { freeParameters, HORIZONS, seedAt, withExtremeParameters } from './tinyProblems.ts';
 
 /** A computation makes several runs, so its horizons are shorter than those of a method. */
 const SAMPLED_HORIZONS = [64, 256, 1024];
@@ -38,10 +38,11 @@ function enlargedCases(underTest: TheoremUnderTest, pool: readonly LabeledTestCa
     names: ['test case', 'own data', ...lengths, ...freeParameters(theorem)],
     horizons: SAMPLED_HORIZONS,
     build(positions, T) {
-      // Loosened constants would only hide an excess.
+      // `slack` declares a larger L or a smaller mu than the problem has. That raises the bound, and would only hide an
+      // excess.
       const { slack: _, ...problem } = itemAt(pool, positions['test case']).testCase.instance;
       const own = theorem.instance && { own: drawData(theorem.instance, positions) };
-      return withCornerParameters(underTest, { ...problem, ...own }, positions, T);
+      return withExtremeParameters(underTest, { ...problem, ...own }, positions, T);
     },
   };
 }

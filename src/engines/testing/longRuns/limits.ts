@@ -15,7 +15,10 @@ import type { NumericRange } from '../../../model/simulation/cases/rangePosition
 import { isOfFamily } from '../../../model/simulation/setup/hypotheses.ts';
 import { writtenText } from '../../../model/simulation/text/describe.ts';
 
-/** The weights of the scales. Other stages search the dimension and rare spikes too. */
+/**
+ * The share of the work for each scale, relative to that for a parameter. Other searches vary the dimension and rare
+ * spikes too, and an escape from a maximum is computed and not searched (`escape.ts`).
+ */
 const SCALES = { components: 0.7, 'inverse spectral gap': 1, dimension: 0.3, rarity: 0.5, 'escape time': 0.15 };
 type LimitScale = keyof typeof SCALES;
 
@@ -25,7 +28,7 @@ export interface Limit {
   readonly parameter?: string;
   readonly end?: 'low' | 'high';
   readonly scale?: LimitScale;
-  /** For a corner: the limits that are approached together. */
+  /** For a joint limit, such as n → ∞ and eta → 0: the limits that are approached together. */
   readonly parts?: readonly Limit[];
   /** Its part of the work, relative to that of a parameter. */
   readonly weight: number;
@@ -62,10 +65,10 @@ export function listLimits(theorem: Theorem, scenarios: readonly Scenario[]): Li
 }
 
 /**
- * Returns the corner with many workers and small steps, if the hypotheses have both. A bias of the workers stands out
- * only there, where neither the term 1/n of a noise floor nor its term eta^2 hides it.
+ * Returns the joint limit of many workers and small steps, if the hypotheses have both. A bias of the workers stands
+ * out only there, where neither the term 1/n of a noise floor nor its term eta^2 hides it.
  */
-export function cornerOf(limits: readonly Limit[]): Limit[] {
+export function jointLimit(limits: readonly Limit[]): Limit[] {
   const sizes = limits.filter(({ isSize, scale }) => isSize && scale !== 'inverse spectral gap');
   const small = limits.filter(({ end }) => end === 'low');
   if (sizes.length === 0 || small.length === 0) return [];
@@ -73,7 +76,7 @@ export function cornerOf(limits: readonly Limit[]): Limit[] {
   return [{ title: parts.map(({ title }) => title).join(' and '), parts, weight: 1, isSize: false }];
 }
 
-/** Returns the single limits that a point approaches. A corner multiplies their costs, so each is half as deep. */
+/** Returns the single limits that a point approaches. A joint limit multiplies their costs, so each is half as deep. */
 export const partsOf = (approach?: Approach): Approach[] =>
   approach?.parts?.map((part) => ({ ...part, depth: approach.depth / 2 })) ?? (approach ? [approach] : []);
 

@@ -16,10 +16,10 @@ import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUn
 import { drawOne } from '../../../numerics/draws.ts';
 import { stream } from '../../../numerics/random.ts';
 import { attemptFarOut } from '../proposals/attempt.ts';
-import { Corners } from './corners.ts';
 import type { Approach } from './limits.ts';
 import { movePositions, type Positions, positionsArbitrary } from './source.ts';
 import type { RaceOptions } from './successiveHalving.ts';
+import { TinyProblems } from './tinyProblems.ts';
 
 /** All sample paths of this many iterations can be enumerated. */
 const STEPS = { ordinary: 4, nearLimit: 2 };
@@ -41,15 +41,15 @@ export function findShortSuspect(
   const { method, training, horizon } = underTest.theorem;
   const mode = MODES[claim.quantifier.kind];
   if (!effort.isOfUser || !method || training || !mode || horizon[0] > STEPS.ordinary) return undefined;
-  const corners = new Corners(underTest, [claim], 'limits');
-  const arbitrary = positionsArbitrary(corners);
+  const tinyProblems = new TinyProblems(underTest, [claim], 'limits');
+  const arbitrary = positionsArbitrary(tinyProblems);
   const draw = (): Positions => drawOne(arbitrary, random.index(2 ** 30));
   const random = stream(seed, 'short runs');
 
   const compareLast = (positions: Positions, approach?: Approach) => {
     countWork(WORK_PER_TEST_CASE);
     const T = Math.min(Math.max(horizon[0], approach ? STEPS.nearLimit : STEPS.ordinary), horizon[1]);
-    const testCase = corners.buildAtMinimizer(positions, T, approach);
+    const testCase = tinyProblems.buildAtMinimizer(positions, T, approach);
     if (!testCase) return [];
     const entry = { testCase, scenario: scenarioLabel(testCase.instance), origin: 'short' } as const;
     const step = mode === 'expectation' ? T : undefined;
@@ -57,7 +57,8 @@ export function findShortSuspect(
   };
   const climb = (approach?: Approach): TestCase | undefined => {
     let best = { positions: draw(), ratio: 0 };
-    // A probability of failure is 0 almost everywhere, so it takes many draws before there is a slope to climb.
+    // On most test cases the probability of failure is exactly 0, which gives a local search no direction. So it takes
+    // many independent draws.
     const neighbors = mode === 'probability' ? Infinity : NEIGHBORS;
     for (let i = 0; i < DRAWS + (approach ? neighbors : 0); i++) {
       const positions = i < DRAWS || best.ratio === 0 ? draw() : movePositions(best.positions, random);
@@ -69,7 +70,7 @@ export function findShortSuspect(
     return undefined;
   };
 
-  const limits = corners.limits();
+  const limits = tinyProblems.limits();
   // Two workers or local steps are the fewest that can disagree, and more have too many sample paths.
   const sizes = limits.filter(({ isSize, parameter }) => isSize && parameter).map((size) => ({ ...size, depth: 2 }));
   const deep = effort.isThorough ? limits.map((limit) => ({ ...limit, depth: DEPTH })) : [];

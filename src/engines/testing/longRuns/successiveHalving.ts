@@ -1,7 +1,10 @@
 /**
- * Looks for long runs that exceed a bound, by successive halving on the horizon: one run screens each test case, the
- * best ones run four times as long, and so on. Then each limit of the hypotheses gets a search of its own
- * (`limits.ts`).
+ * Looks for long runs that exceed a bound, by a race: successive halving on the horizon. One run of 256 iterations
+ * screens each test case, the best ones run for 1,024, the best of those for 4,096, and so on. A test case whose
+ * measured/bound is clearly above 1 is a suspect. It is shortened, and handed to the confirmation.
+ *
+ * Each limit of the hypotheses, such as beta → 1, gets a race of its own (`limits.ts`). There the depth, such as 1/(1 -
+ * beta) = 32, 128, 512, takes the place of the horizon.
  */
 
 import type * as fc from 'fast-check';
@@ -20,7 +23,6 @@ import { hash, type Stream, stream } from '../../../numerics/random.ts';
 import { attemptFarOut } from '../proposals/attempt.ts';
 import { confirming } from '../verdict/budget.ts';
 import { lengthenedCases } from './computations.ts';
-import { Corners } from './corners.ts';
 import type { Limit } from './limits.ts';
 import {
   itemAt,
@@ -30,6 +32,7 @@ import {
   positionsArbitrary,
   type TestCaseSource,
 } from './source.ts';
+import { TinyProblems } from './tinyProblems.ts';
 import { laterRatio, meanRatio, Screen, type Trial } from './trial.ts';
 
 /** The fractions of the work for independent draws and for the neighbors of the best ones. Longer runs get the rest. */
@@ -110,7 +113,7 @@ export const raceOnHorizons: Screening = (underTest, claims, options) => {
       options,
       (computation?.estimates ? COMPUTATION_FRACTION : 1) * workLeft(),
     ).run();
-  const trials = computation ? [] : raceOn(new Corners(underTest, claims));
+  const trials = computation ? [] : raceOn(new TinyProblems(underTest, claims));
   return trials.length === 0 && options.pool.length > 0 ? raceOn(lengthenedCases(underTest, options.pool)) : trials;
 };
 
@@ -118,14 +121,14 @@ export const raceOnHorizons: Screening = (underTest, claims, options) => {
  * Most scenarios have no scales. This race moves each of their fields, such as the rank or the shift of a component.
  */
 export const raceOnFields: Screening = (underTest, claims, options) =>
-  new Race(underTest, claims, new Corners(underTest, claims, 'fields'), options, workLeft()).climbFirst();
+  new Race(underTest, claims, new TinyProblems(underTest, claims, 'fields'), options, workLeft()).climbFirst();
 
 /** Divides the limits into two parts of about equal weights, unless there is only one. */
 export function limitsInParts(
   underTest: TheoremUnderTest,
   claims: readonly Claim[],
 ): { limits?: string[]; fraction: number }[] {
-  const limits = underTest.theorem.computation ? [] : new Corners(underTest, claims, 'limits').limits();
+  const limits = underTest.theorem.computation ? [] : new TinyProblems(underTest, claims, 'limits').limits();
   if (limits.length < 2) return [{ fraction: 1 }];
   const weightOf = (part: readonly Limit[]): number => part.reduce((sum, { weight }) => sum + weight, 0);
   const middle = limits.findIndex(({ weight }, i) => weightOf(limits.slice(0, i)) + weight / 2 > weightOf(limits) / 2);
@@ -139,8 +142,8 @@ export function limitsInParts(
 export const raceToLimits: Screening = (underTest, claims, options) => {
   if (underTest.theorem.computation) return [];
   const { isThorough } = options.effort;
-  const corners = new Corners(underTest, claims, 'limits');
-  const limits = corners
+  const tinyProblems = new TinyProblems(underTest, claims, 'limits');
+  const limits = tinyProblems
     .limits()
     .filter(({ isSize, title }) => (isSize || isThorough) && (options.limits?.includes(title) ?? true));
   const openClaims = new Set(claims.keys());
@@ -149,14 +152,20 @@ export const raceToLimits: Screening = (underTest, claims, options) => {
     options.onProgress?.(limit.title);
     const share = limit.weight / limits.slice(i).reduce((sum, { weight }) => sum + weight, 0);
     const work = share * (isThorough ? 1 - RESERVE : 1) * workLeft();
-    return new Race(underTest, claims, corners.toward(limit), options, work, openClaims).follow(limit);
+    return new Race(underTest, claims, tinyProblems.toward(limit), options, work, openClaims).follow(limit);
   });
 };
 
 /** Most tiny problems have their minimizer at 0, where a method that wrongly shrinks its iterates does no harm. */
 export const screenDisplaced: Screening = (underTest, claims, options) => {
   if (underTest.theorem.computation) return [];
-  return new Race(underTest, claims, new Corners(underTest, claims, 'displaced'), options, workLeft()).screenOnly();
+  return new Race(
+    underTest,
+    claims,
+    new TinyProblems(underTest, claims, 'displaced'),
+    options,
+    workLeft(),
+  ).screenOnly();
 };
 
 interface Contestant {
@@ -170,7 +179,11 @@ interface Contestant {
 
 const predictWork = ({ trial, horizon }: Contestant, T: number): number => (trial.work * T) / horizon;
 
-/** Many bounds are attained in one regime, whose test cases would crowd out the others. So each has its own ranking. */
+/**
+ * Where a run starts: at the minimizer with noise, at the minimizer without it, or elsewhere. Many bounds are attained
+ * in one of these, say the ratio 0.99 for a tiny step size, and such test cases would crowd out a ratio of 0.5 that is
+ * still rising in another. So each has its own ranking.
+ */
 const REGIMES = ['noise floor', 'deterministic floor', 'transient'] as const;
 
 interface Group {
@@ -259,7 +272,8 @@ class Race {
 
   /** Spends most of the work at the first horizon, for a source whose test cases have many coordinates. */
   climbFirst(): Trial[] {
-    // The terms of the bound are balanced, so no regime attains it for free.
+    // The parameters make all terms of the bound about equal (`balancedBound.ts`), so no kind of start attains it
+    // trivially, and one ranking serves all.
     this.regimes = [undefined];
     const [first, ...later] = this.horizons;
     let contestants = this.startAt(first, FIRST_HORIZON);
@@ -302,8 +316,8 @@ class Race {
       // At the last depth the runs are too long for further climbing.
       if (!this.options.effort.isThorough || depth === later.at(-1)) continue;
       if (growing.length > 0) this.climb(contestants, depth, DEPTH_FRACTIONS.growing * this.work, growing);
-      // The leaders may only attain a true term of the bound. A false one stands out more at this depth than at the
-      // first.
+      // The best test cases may have the ratio 1 only because they attain a true term of the bound. A false term stands
+      // out more at this depth than at the first, so the search starts afresh.
       else if (parameter && depth === later[0]) append(contestants, this.startAt(depth, DEPTH_FRACTIONS.growing));
     }
     return this.trials;
@@ -325,11 +339,11 @@ class Race {
       const [leader] = rank(contestants, group, true);
       if (!leader) return false;
       const { trial, positions } = leader;
-      const limit = Math.max(FIRST_RUN.least, 5 * trial.work);
-      const isRepeated = trial.isRandom && trial.ratios.length < LEADER_RUNS && this.screen.addRun(trial, limit);
+      const maxWork = Math.max(FIRST_RUN.least, 5 * trial.work);
+      const isRepeated = trial.isRandom && trial.ratios.length < LEADER_RUNS && this.screen.addRun(trial, maxWork);
       if (isRepeated) this.examine(leader);
       if (!isRepeated || rank(contestants, group, true)[0] === leader)
-        append(contestants, this.enter(movePositions(positions, this.random), depth, limit));
+        append(contestants, this.enter(movePositions(positions, this.random), depth, maxWork));
       return true;
     };
     this.divideAmongGroups(work, advance, groups);
@@ -370,12 +384,12 @@ class Race {
 
   /** Runs the best test cases for a longer horizon. */
   private promote(contestants: readonly Contestant[], T: number, work: number, isNearLimit = false): Contestant[] {
-    const limit = Math.min(isNearLimit ? this.work / 2 : 2 * work, this.workLeft());
-    const waiting = new Set(contestants.filter((contestant) => predictWork(contestant, T) < limit));
+    const maxWork = Math.min(isNearLimit ? this.work / 2 : 2 * work, this.workLeft());
+    const waiting = new Set(contestants.filter((contestant) => predictWork(contestant, T) < maxWork));
     const promoted: Contestant[] = [];
     this.divideAmongGroups(work, (group) => {
       const [best] = rank([...waiting], group, isNearLimit);
-      if (best) append(promoted, this.enter(best.positions, T, limit));
+      if (best) append(promoted, this.enter(best.positions, T, maxWork));
       return waiting.delete(best);
     });
     return promoted;
@@ -399,12 +413,12 @@ class Race {
   }
 
   /** Screens a test case, unless it is inadmissible or a repetition. */
-  private enter(positions: Positions, T: number, limit: number): Contestant[] {
+  private enter(positions: Positions, T: number, maxWork: number): Contestant[] {
     const testCase = this.build(positions, T);
     const key = JSON.stringify(testCase);
     if (!testCase || this.seen.has(key)) return [];
     this.seen.add(key);
-    const trial = this.screen.start(testCase, limit);
+    const trial = this.screen.start(testCase, maxWork);
     if (!trial) return [];
     if (!trial.ratios[0].every(Number.isNaN)) this.trials.push(trial);
     const contestant = { positions, horizon: T, trial, penalty: pow(trial.work, COST_EXPONENT) };

@@ -79,8 +79,8 @@ export class Screen {
     this.comparers = claims.map((claim) => comparer(claim, floatField, `theorem ${id}`));
   }
 
-  /** Makes the first run, unless the test case violates a hypothesis or needs more work than `limit`. */
-  start(testCase: TestCase, limit: number): Trial | undefined {
+  /** Makes the first run, unless the test case violates a hypothesis or needs more work than `maxWork`. */
+  start(testCase: TestCase, maxWork: number): Trial | undefined {
     if (!attemptFarOut(() => ruledOut(this.underTest, testCase) === undefined)) return undefined;
     const { problem, network } = buildSetup(this.underTest, testCase.instance);
     const isAtMinimizer = problem?.start.every((x, i) => x === problem.minimizer?.[i]) ?? false;
@@ -93,7 +93,7 @@ export class Screen {
       underflowed: new Set(),
       work: 0,
     };
-    if (!this.addRun(trial, limit)) return undefined;
+    if (!this.addRun(trial, maxWork)) return undefined;
     trial.workers = this.workers ?? network?.nodes;
     const [rho] = network?.facts.mixing ?? [1];
     if (rho < 1) trial.inverseGap = 1 / (1 - rho);
@@ -103,10 +103,10 @@ export class Screen {
   /**
    * Tests whether measured/bound is above a threshold, and clearly above 1. It adds runs until that is settled.
    *
-   * @param limit - The work after which only the smallest sample is completed.
+   * @param maxWork - The work after which only the smallest sample is completed.
    */
-  exceeds(trial: Trial, claim: number, threshold: number, limit: number): boolean {
-    const end = workDone() + limit;
+  exceeds(trial: Trial, claim: number, threshold: number, maxWork: number): boolean {
+    const end = workDone() + maxWork;
     // A computation's estimate is not averaged over iterations, so a few runs often exceed a tight bound by chance.
     const least = this.underTest.theorem.computation?.estimates ? SAMPLE.leastOfEstimates : SAMPLE.least;
     while (meanRatio(trial, claim) > threshold) {
@@ -123,10 +123,10 @@ export class Screen {
     return isRandom && this.claims[claim].quantifier.kind !== 'every-run';
   }
 
-  /** Returns false if the run fails, or needs more work than `limit`. */
-  addRun(trial: Trial, limit: number): boolean {
+  /** Returns false if the run fails, or needs more work than `maxWork`. */
+  addRun(trial: Trial, maxWork: number): boolean {
     const before = workDone();
-    const ratios = abortingAfter(limit, () => attemptFarOut(() => this.run(trial)))?.value;
+    const ratios = abortingAfter(maxWork, () => attemptFarOut(() => this.run(trial)))?.value;
     if (!ratios) return false;
     trial.work = workDone() - before;
     trial.ratios.push(ratios.map(({ late }) => late));

@@ -30,7 +30,7 @@ import { instanceScale } from '../dimensions/instanceScale.ts';
 import { Tally } from '../statistics/indicators.ts';
 import { SampledMean } from '../statistics/sampledMean.ts';
 import { type TestLevels, type TestOutcome, testCells } from '../statistics/sequentialTest.ts';
-import { confirmationLimit, limitOfTestCase } from '../verdict/budget.ts';
+import { budgetOfTestCase, confirmationBudget } from '../verdict/budget.ts';
 import { type ClaimResult, OUT_OF_WORK, type ScenarioTally, tallyFor } from '../verdict/claimResult.ts';
 import { confirmViolation } from './confirmSampled.ts';
 import { type Cell, createCells, ROUNDING, sampleUpTo } from './sampleCells.ts';
@@ -71,8 +71,9 @@ const ONLY_CUTOFF = 'the mean is within its bound, but its values are too widely
 const NOT_SAMPLED = { outcome: 'imprecise', flags: [] } as const;
 
 /**
- * The mean of a 'suspect' that a search has selected is resolved more finely. If other evidence supports the claim, the
- * samples can only 'refute' it, and only suspicious ones grow beyond `cap`.
+ * Why a claim is sampled. A 'suspect' is a test case that a search has selected, and its mean is resolved more finely.
+ * With 'refute', exact expectations already support the claim. The samples can then only refute it, and only those with
+ * a mean above the bound grow beyond `cap` runs.
  */
 export type Purpose = 'decide' | 'refute' | 'suspect';
 
@@ -164,7 +165,8 @@ function resultOfStates(cells: readonly Cell[], total: number, rho: number, isSe
   const order = Object.keys(STATES);
   const states = cells.map((cell) => ({ ...stateOf(cell, rho), entry: cell.entry }));
   const [{ state, reason }] = states.sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state) || b.rank - a.rank);
-  // A search selects the test cases whose samples miss rare values, which explains an adverse confidence interval.
+  // A search selects the test cases whose samples happen to miss a rare value. For those, a confidence interval on the
+  // wrong side of the bound is no evidence against the claim.
   const row = STATES[isSelected && state === 'adverse' ? 'heavy tail' : state];
   const holding = states.filter(({ state }) => state === 'holds').map(({ entry }) => entry);
   const discarded = holding.length < total ? { count: total - holding.length, total } : undefined;
@@ -195,7 +197,7 @@ function* postponeCostly(runner: TestRunner, candidates: readonly LabeledTestCas
   const costly: { entry: LabeledTestCase; work: number }[] = [];
   for (const entry of candidates) {
     const work = entry.origin === 'drawn' && candidates.length > 1 ? runner.workOfRun(entry.testCase) : 0;
-    if (MIN_RUNS * work > limitOfTestCase(runner.effort, 'smallest sample')) costly.push({ entry, work });
+    if (MIN_RUNS * work > budgetOfTestCase(runner.effort, 'smallest sample')) costly.push({ entry, work });
     else yield entry;
   }
   for (const { entry } of costly.sort((a, b) => a.work - b.work)) if (isNeeded()) yield entry;
@@ -246,7 +248,7 @@ function sampleUntilDecided(
     };
     const open = outcome ? cells.filter(isOpen) : cells;
     // A sample that is one doubling short of its planned size may exceed its share, as a confirmation may.
-    const extraWork = runs === cap && outcome?.verdict === 'inconclusive' ? confirmationLimit(runner.effort, true) : 0;
+    const extraWork = runs === cap && outcome?.verdict === 'inconclusive' ? confirmationBudget(runner.effort, true) : 0;
     // The runs of an unfinished doubling are not used, so the test still decides only at its fixed sample sizes.
     const isSampled = abortingAfter(workLeft() + extraWork, () => {
       for (const { entry } of open) runner.ensemble(entry.testCase).ensure(runs);

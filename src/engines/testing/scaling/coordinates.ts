@@ -15,7 +15,7 @@ export interface Coordinate {
   /** Whether it counts coordinates, components, workers or samples, so that it may make an iteration costly. */
   readonly isCount?: boolean;
   /** The smallest and the largest logarithm at a level. */
-  limits(level: number): readonly [number, number];
+  range(level: number): readonly [number, number];
   readonly directions: readonly Direction[];
 }
 
@@ -48,7 +48,7 @@ export function coordinate(
     key,
     isOptional,
     isCount,
-    limits(level) {
+    range(level) {
       const size = LEVEL_STEP * (isHidden ? 1 : level);
       return [a * size, b * size];
     },

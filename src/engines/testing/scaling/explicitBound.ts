@@ -19,7 +19,7 @@ import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
 import { FLOAT_MARGIN } from '../../../model/simulation/tolerances.ts';
 import { pow } from '../../../numerics/pow.ts';
 import type { Decision } from '../confirm/confirm.ts';
-import { followUpLimit } from '../verdict/budget.ts';
+import { followUpBudget } from '../verdict/budget.ts';
 import type { Violation } from '../verdict/claimResult.ts';
 import type { ClaimSearchResult } from '../verdict/searchResult.ts';
 import type { TestedSizes } from '../verdict/verdict.ts';
@@ -45,7 +45,7 @@ const JUMPS = [8, 11];
 const FARTHEST_LEVEL = maxOf(JUMPS);
 /** The largest size of a blind run: one that is made although the ratio has not risen in its direction. */
 const LONGEST_BLIND_RUN = 2 ** 13;
-/** The limits of a probe. */
+/** The budget of a probe. */
 const BUDGET = { work: 1e5, longestRun: 2 ** 18, remeasuring: 2 ** 15, remeasuredFrom: 1 };
 /** Rare events need many runs of each test case. */
 const RARE_WORK = 6e5;
@@ -57,7 +57,10 @@ const OF_SOLVER = {
   onHorizon: { evaluations: 256, work: 8e5, longestRun: 2 ** 14, remeasuring: 2 ** 13 },
   elsewhere: { evaluations: 256, work: 1e5, longestRun: 2 ** 7, remeasuring: 2 ** 9 },
 };
-/** A solver's long runs are too few for a narrow interval, so a sample mean above this ratio is tested anyway. */
+/**
+ * The user's solver gets too few long runs for a narrow confidence interval. So a sample mean above this multiple of
+ * the bound goes to the statistical test, even if its interval includes the bound.
+ */
 const SUSPECT_MEAN = 1.75;
 /** A run with an excess is shortened to this size, as long as its ratio stays above `CLEAR_EXCESS`. */
 const SHORT_RUN = 256;
@@ -119,8 +122,8 @@ class ExplicitBoundTest {
       { claim, terms },
       {
         rareEvents: this.isOfRareEvents,
-        reserve: followUpLimit(runner.effort),
-        adjust: (limits, profile, level) => this.adjust(limits, profile, level),
+        reserve: followUpBudget(runner.effort),
+        adjust: (levelBudget, profile, level) => this.adjust(levelBudget, profile, level),
         isFinished: () => this.confirmLargestExcess(),
       },
     );
@@ -155,8 +158,8 @@ class ExplicitBoundTest {
     };
   }
 
-  private adjust(limits: LevelBudget, { direction }: Profile, level: number): LevelBudget {
-    const adjusted = this.isSolver ? solverLimits(limits, direction, level) : limits;
+  private adjust(levelBudget: LevelBudget, { direction }: Profile, level: number): LevelBudget {
+    const adjusted = this.isSolver ? solverBudget(levelBudget, direction, level) : levelBudget;
     const least = this.isSolver ? 0 : BUDGET.longestRun / (this.search.meter.isRandom ? 4 : 1);
     const work = Math.max(adjusted.work, this.isOfRareEvents ? RARE_WORK : 0);
     return { ...adjusted, work, longestRun: Math.max(adjusted.longestRun, least) };
@@ -165,8 +168,8 @@ class ExplicitBoundTest {
   /** Continues a profile while it may reach the bound, however slowly it rises. */
   private followRay(profile: Profile): void {
     const level = (): number => profile.maxima.at(-1)?.point.level ?? LAST_LEVEL;
-    const extend = (to: number, limits: Pick<LevelBudget, 'evaluations' | 'isGlobal'>): boolean =>
-      !this.excess && !isOutOfWork() && this.search.advance(profile, to, { ...this.budget, ...limits });
+    const extend = (to: number, levelBudget: Pick<LevelBudget, 'evaluations' | 'isGlobal'>): boolean =>
+      !this.excess && !isOutOfWork() && this.search.advance(profile, to, { ...this.budget, ...levelBudget });
     const isPromising = (): boolean => mayReachBound(profile.maxima) || this.isBeforeTimeScale(profile);
     while (level() < LAST_LEVEL && !this.search.isRedundant(profile) && isPromising())
       if (!extend(level() + 1, { evaluations: 10 })) break;
@@ -193,8 +196,8 @@ class ExplicitBoundTest {
   }
 
   /**
-   * In one iteration, many families have the same ratio, and the maximum among them is arbitrary. A long run tells them
-   * apart.
+   * After one iteration, many families have the same ratio, so the maximum among them is arbitrary. This runs each of
+   * the tied ones for longer, which tells them apart.
    */
   private lengthenTies({ maxima, runnersUp }: Profile): void {
     const best = maxima.at(-1);
@@ -270,8 +273,8 @@ class ExplicitBoundTest {
     const level = Math.ceil(Math.log2(late.testCase.parameters.T) / 2) - 1;
     if (!direction || level < 1 || this.isSolver) return undefined;
     const profile: Profile = { direction, isOptional: false, maxima: [late], runnersUp: [] };
-    const limits = { ...this.budget, evaluations: NEIGHBORS, work: NEIGHBORS * late.size, isGlobal: false };
-    return this.search.extend(profile, level, limits) ? profile.maxima.at(-1) : undefined;
+    const levelBudget = { ...this.budget, evaluations: NEIGHBORS, work: NEIGHBORS * late.size, isGlobal: false };
+    return this.search.extend(profile, level, levelBudget) ? profile.maxima.at(-1) : undefined;
   }
 
   private sizesOf(measurements: readonly Measurement[]): TestedSizes {
@@ -287,11 +290,12 @@ class ExplicitBoundTest {
   }
 }
 
-function solverLimits(limits: LevelBudget, { key }: Direction, level: number): LevelBudget {
+function solverBudget(levelBudget: LevelBudget, { key }: Direction, level: number): LevelBudget {
   const { onHorizon, elsewhere } = OF_SOLVER;
-  if (key === HORIZON) return { ...limits, ...onHorizon, isGlobal: pow(4, level) <= elsewhere.longestRun };
-  // A constant with a unit shows on most problems, once they are large enough.
-  return { ...limits, ...elsewhere, ...(key === 'distance' && { evaluations: limits.evaluations }) };
+  if (key === HORIZON) return { ...levelBudget, ...onHorizon, isGlobal: pow(4, level) <= elsewhere.longestRun };
+  // Code may hide a constant with a unit, such as a threshold of 100 for clipping. That shows on most problems once the
+  // distance is large enough, so a few points suffice.
+  return { ...levelBudget, ...elsewhere, ...(key === 'distance' && { evaluations: levelBudget.evaluations }) };
 }
 
 /** Extrapolates a growing profile as a power. After an excess there is nothing to add, since that has had its test. */
@@ -321,7 +325,7 @@ const withLog = (point: Point, key: string, log: number): Point => ({ ...point, 
 function pointsBeyond(point: Point, { key, sign }: Direction): Point[] {
   const coordinate = point.family.coordinates.find((coordinate) => coordinate.key === key);
   if (!coordinate) return [];
-  return Array.from({ length: FARTHEST_LEVEL }, (_, i) => coordinate.limits(i + 1)[sign > 0 ? 1 : 0])
+  return Array.from({ length: FARTHEST_LEVEL }, (_, i) => coordinate.range(i + 1)[sign > 0 ? 1 : 0])
     .filter((log) => sign * log > sign * point.logs[key])
     .map((log) => withLog(point, key, log));
 }

@@ -145,8 +145,8 @@ export class OrderSearch extends ProfileSearch implements Sampler {
    * 4^level. Otherwise a true bound would reach its constant only at a late level. The coordinate of the profile must
    * get to 2^level only, since the effect of a small step size shows in a run that is much longer than its inverse.
    */
-  protected override rangeOf({ direction }: Profile, { key, limits }: Coordinate, level: number): [number, number] {
-    const [low, high] = limits(key === HORIZON ? level : 2 * level);
+  protected override rangeOf({ direction }: Profile, { key, range }: Coordinate, level: number): [number, number] {
+    const [low, high] = range(key === HORIZON ? level : 2 * level);
     if (key !== direction.key) return [low, high];
     if (key === HORIZON) return [high, high];
     const reach = level * Math.LN2;

@@ -120,7 +120,7 @@ function mapInterval(
     coordinate: {
       key,
       isOptional: false,
-      limits: (level) => [-LEVEL_STEP * (grows[-1] ? level : 1), LEVEL_STEP * (grows[1] ? level : 1)],
+      range: (level) => [-LEVEL_STEP * (grows[-1] ? level : 1), LEVEL_STEP * (grows[1] ? level : 1)],
       directions: ([-1, 1] as const).filter((sign) => grows[sign]).map((sign) => ({ key, sign, label: labels[sign] })),
     },
     choose: (u) => (range) => value(u, range),

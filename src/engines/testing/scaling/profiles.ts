@@ -43,7 +43,7 @@ export interface Profile {
   runnersUp: readonly Measurement[];
 }
 
-/** The limits of the search at one level, in iterations of a method with one short vector (`WORK_PER_ITERATION`). */
+/** The budget of the search at one level, in iterations of a method with one short vector (`WORK_PER_ITERATION`). */
 export interface LevelBudget {
   readonly evaluations: number;
   readonly work: number;
@@ -73,7 +73,7 @@ const searchRuns = (size: number, { work, sampling = 2 ** 12 }: Pick<LevelBudget
   most: Math.min(work / 4, 40 * sampling) / (size + START),
 });
 
-/** Returns the logarithm of a coordinate from its limits. */
+/** Returns the logarithm of a coordinate from the ends of its range. */
 type LogChoice = (key: string, low: number, high: number) => number;
 
 export class ProfileSearch {
@@ -195,9 +195,11 @@ export class ProfileSearch {
       return undefined;
     }
     const count = Math.max(runs.target, runs.most);
-    const limit = Math.min(workLeft() + WORK_PER_SECOND, SLACK * count * (size + START) * this.sizes.unit);
+    const maxWork = Math.min(workLeft() + WORK_PER_SECOND, SLACK * count * (size + START) * this.sizes.unit);
     const start = workDone();
-    const finished = abortingAfter(limit, () => attemptFarOut(() => this.meter.measure(testCase, purpose, runs, term)));
+    const finished = abortingAfter(maxWork, () =>
+      attemptFarOut(() => this.meter.measure(testCase, purpose, runs, term)),
+    );
     const ratio = finished?.value;
     const work = (workDone() - start) / (ratio?.runs ?? runs.target);
     if (ratio || !finished) this.sizes.record(point, work);
@@ -206,8 +208,8 @@ export class ProfileSearch {
   }
 
   /** The logarithms between which a coordinate stays at a level. That of the profile is at the end of its range. */
-  protected rangeOf({ direction }: Profile, { key, limits }: Coordinate, level: number): readonly [number, number] {
-    const [low, high] = limits(level);
+  protected rangeOf({ direction }: Profile, { key, range }: Coordinate, level: number): readonly [number, number] {
+    const [low, high] = range(level);
     if (key !== direction.key) return [low, high];
     return direction.sign > 0 ? [high, high] : [low, low];
   }
@@ -259,9 +261,7 @@ export class ProfileSearch {
       const [low, high] = this.rangeOf(profile, coordinate, level);
       const isOwn = coordinate.key === profile.direction.key;
       if (isOwn && low === high) return low;
-      return coordinate.isOptional && !isOwn
-        ? 0
-        : clamp(choice(coordinate.key, ...coordinate.limits(level)), low, high);
+      return coordinate.isOptional && !isOwn ? 0 : clamp(choice(coordinate.key, ...coordinate.range(level)), low, high);
     };
     const logs = Object.fromEntries(from.family.coordinates.map((coordinate) => [coordinate.key, logOf(coordinate)]));
     return { family: from.family, data: from.data, level, logs };

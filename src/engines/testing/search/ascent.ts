@@ -49,8 +49,8 @@ export function ascend(underTest: TheoremUnderTest, start: TestCase, objective: 
     const direction = gradient.map((slope) => slope / steepest);
     const found = lineSearch(current, direction, step, evaluate);
     if (found) [current, step] = [found.best, found.step];
-    // Next to an unstable point the peak is narrow at every scale, so a failure only shows that the scale was too
-    // coarse.
+    // Next to an unstable point, the ratio has a peak that gets narrower as it gets higher. So a failed step only shows
+    // that the differences were too coarse.
     else if (steepest * difference > MAX_CHANGE * Math.abs(current.value)) step = difference;
     else break;
   }

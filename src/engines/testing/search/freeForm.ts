@@ -48,7 +48,10 @@ const MAX_SUSPECTS = 4;
 const WORK_WITHOUT_POOL = 4 * WORK_PER_SECOND;
 /** An excess must be larger than the error of a fitted constant could make it. */
 const MIN_EXCESS = 1000 * FLOAT_MARGIN;
-/** An excess whose ratio is below this on the fine grid only exploits the coarse one. */
+/**
+ * Constants such as L are fitted on a coarse grid of points, and fitted again on a fine one for an excess. If the ratio
+ * then falls below this, the coarse grid had only missed the steepest part of the function.
+ */
 const MIN_FINE_RATIO = 0.9;
 
 /** The state of a local search on the real numbers of a test case, whose shape and horizon stay fixed. */
@@ -71,8 +74,8 @@ interface Compared {
 export const searchFreeForm = (runner: TestRunner, claim: Claim): Findings => new FreeFormSearch(runner, claim).run();
 
 /**
- * Searches if no scenario satisfies the assumptions. Only counterexamples make a pool, since problems of one variable
- * are too little evidence for a claim.
+ * Searches if no scenario satisfies the assumptions, so that there is no pool of test cases. It returns test cases only
+ * if they refute a claim, since problems of one variable are too little evidence for one.
  */
 export function freeFormCounterexamples(runner: TestRunner): LabeledTestCase[] | undefined {
   const claims = runner.underTest.theorem.claims.filter(({ expected }) => expected === 'holds');
@@ -152,7 +155,8 @@ class FreeFormSearch {
       this.move(climber, climber.x);
       if (climber.ratio >= 0 && isActive(climber)) starts.push(climber);
     }
-    // The best start is often one that hardly moves, so it must lie below a random level.
+    // The largest ratio often belongs to a method that hardly moves, where gap_k <= gap_0 gives exactly 1. So the start
+    // is the best test case whose ratio is below a random level.
     const level = 1.3 * random.uniform();
     return starts.sort(byRatio).find(({ ratio }) => ratio <= level || ratio > 1) ?? starts.at(-1);
   }
@@ -234,7 +238,10 @@ const logOdds = (ratio: number): number => -Math.log(1 / Math.min(ratio, STUCK) 
 
 const inCube = (position: number): number => Math.min(1, Math.max(0, position));
 
-/** Moves a few coordinates. Most of them have no effect, and a fitted constant puts ridges into the others. */
+/**
+ * Moves a few coordinates. Most of them have no effect. The others interact: a fitted L is a maximum over the pieces of
+ * the spline, so the ratio has ridges along which several must move together.
+ */
 function neighbor(x: readonly number[], random: Stream): number[] {
   const radius = pow(10, -1.7 * random.uniform()) / 2;
   const count = 2 + random.index(5);

@@ -7,7 +7,7 @@ import { search } from './search.ts';
 
 /**
  * If the claim has held so far, searches from the test case with the largest measured/bound. Random test cases find a
- * violation in a corner of the parameter ranges only for some seeds, whereas this search does for nearly all.
+ * violation at the ends of several parameter ranges only for some seeds, whereas this search does for nearly all.
  */
 export function refutedByClimbing(runner: TestRunner, claim: Claim, result: ClaimResult): ClaimResult {
   const { best, outcome } = result;

@@ -177,7 +177,10 @@ export class SearchObjective {
     };
   }
 
-  /** A run without rounding estimates pays only in scenarios where it rarely has to be repeated with them. */
+  /**
+   * A run that does not estimate its rounding errors is faster, but must be repeated with them if its ratio matters. So
+   * it is used only in scenarios where that is rare.
+   */
   private isRoughFirst({ scenario }: LabeledTestCase): boolean {
     const { runs, repeated } = this.roughRuns.get(scenario) ?? { runs: 0, repeated: 0 };
     return !this.runner.underTest.theorem.computation && repeated <= 1 + MAX_REPEATED * runs;

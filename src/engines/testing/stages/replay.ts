@@ -147,7 +147,8 @@ function compareAgain(
   );
   if (!found) throw noSuchComparison(claim, at);
   const decided = decide(runner, claim, [found], mode);
-  // Snapping keeps a path at the threshold of an event on the right side of it.
+  // A sample path may end exactly at the threshold of an event, as 0.1 + 0.1 + 0.1 does at 0.3. The snapping arithmetic
+  // treats a value within rounding of it as equal.
   const precision = mode === 'probability' ? '60 digits, snapped' : 'precise';
   const exactly = catchUnsupported(() =>
     comparisonRecords(runner, claim, entry, { run, mode, precision, only: [found] }),

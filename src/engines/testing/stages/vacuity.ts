@@ -115,7 +115,8 @@ export function isAttainedOnlyAtRest(
       );
     if (!pool.some((entry) => !isOutOfWork() && attains(entry) && !staysAtStart(runner, entry))) return true;
   }
-  // Only a comparison with an earlier iteration is trivial at rest. A constant gradient does attain |∇f(x)| <= G.
+  // A run that has stopped moving attains f(x+) <= f(x) trivially, because that claim compares two iterations. It
+  // attains |∇f(x)| <= G in earnest.
   const usesStart = !claim.when && freeSymbols(claim.right).some((symbol) => symbol === 'D' || symbol === 'Delta');
   if (!usesStart && previousKeys(claim.right).length === 0) return false;
 

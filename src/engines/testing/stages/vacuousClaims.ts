@@ -13,7 +13,7 @@ import type { LabeledTestCase, TestRunner } from '../../../model/simulation/run/
 import type { Decision } from '../confirm/confirm.ts';
 import { confirmExcess } from '../scaling/confirmExcess.ts';
 import { findExcess } from '../scaling/explicitBound.ts';
-import { followUpLimit } from '../verdict/budget.ts';
+import { followUpBudget } from '../verdict/budget.ts';
 import { outcomeOfClaims, type SearchStage } from './searchStage.ts';
 import { survivingMutant } from './vacuity.ts';
 
@@ -37,7 +37,7 @@ export function followUpVacuousClaims(
     const claim = runner.underTest.theorem.claims[index];
     const closest = search.highest.get(index)?.entry;
     const mutant = survivingMutant(runner, claim, closest ? [closest, ...pool] : pool);
-    const decision = mutant && withExtraBudget(followUpLimit(runner.effort), () => runLonger(runner, mutant, claim));
+    const decision = mutant && withExtraBudget(followUpBudget(runner.effort), () => runLonger(runner, mutant, claim));
     vacuous.set(index, decision?.outcome === 'unknown');
     if (decision?.outcome === 'violated') refuted.set(index, { ...decision.violation, stage: 'large sizes', work: 0 });
     if (decision?.outcome === 'unknown') open.set(index, decision.reason);

@@ -21,21 +21,21 @@ const SHARES: Readonly<Record<BudgetPart, number>> = {
 const CONFIRMATION = { clear: 0.2, marginal: 0.02 };
 
 /** @param isClear - Whether the excess is far above the usual rounding errors, and is all the evidence there is. */
-export const confirmationLimit = ({ work }: Effort, isClear: boolean): number =>
+export const confirmationBudget = ({ work }: Effort, isClear: boolean): number =>
   CONFIRMATION[isClear ? 'clear' : 'marginal'] * work;
 
 /** The work for following up a ratio that grows, or a test that is vacuous. It comes on top of the shares. */
-export const followUpLimit = ({ work }: Effort): number => 0.1 * work;
+export const followUpBudget = ({ work }: Effort): number => 0.1 * work;
 
 /** The fractions of the total for one random test case. They are the same in a quick check. */
 const ONE_TEST_CASE = { 'smallest sample': 0.001, enumeration: 0.005 };
 
-export const limitOfTestCase = ({ level }: Effort, use: keyof typeof ONE_TEST_CASE): number =>
+export const budgetOfTestCase = ({ level }: Effort, use: keyof typeof ONE_TEST_CASE): number =>
   ONE_TEST_CASE[use] * LEVELS[level].work;
 
 /** Tests a suspect. That work comes on top of the share of the search that found it. */
 export const confirming = <T>(effort: Effort, test: () => T): T =>
-  withExtraBudget(confirmationLimit(effort, true), test);
+  withExtraBudget(confirmationBudget(effort, true), test);
 
 /** The budget of one check. */
 export class Budget {

@@ -1,7 +1,7 @@
 /** False claims about a deterministic run that looks converged for a long time, and fails only then. */
 import { expect, it } from 'vitest';
 import { WORK_PER_SECOND, withBudget } from '../../../../src/common/work.ts';
-import { Corners } from '../../../../src/engines/testing/longRuns/corners.ts';
+import { TinyProblems } from '../../../../src/engines/testing/longRuns/tinyProblems.ts';
 import { findHiddenViolation } from '../../../../src/engines/testing/longRuns/underflow.ts';
 import { ALL_SEARCHES } from '../../../../src/engines/testing/stages/searches.ts';
 import { effortOf } from '../../../../src/model/simulation/effort.ts';
@@ -16,7 +16,7 @@ it('refutes a bound on the last iterate by a start near a local maximum', () => 
     method: 'x+ = x - ∇f(x)/(L*sqrt(T))',
     claim: '|∇f(x_T)|^2 <= 8*L*Delta/sqrt(T)',
   });
-  const [{ title }] = new Corners(runner.underTest, runner.underTest.theorem.claims, 'limits').limits();
+  const [{ title }] = new TinyProblems(runner.underTest, runner.underTest.theorem.claims, 'limits').limits();
   const task = { id: 'limits', work: 0.2 * WORK_PER_SECOND, claims: [0], pool: [], limits: [title] } as const;
   const { claims } = withBudget(task.work, () => ALL_SEARCHES.limits.run(runner, task, {})).value;
   expect(claims[0].violation?.record.entry.scenario).toBe('non-convex/hillside');

@@ -1,8 +1,13 @@
 /**
- * Tiny problems at the corners of a theorem's hypotheses. Its `testRanges` are ignored.
+ * Tiny problems, with one or two coordinates, whose parameters are often at the ends of the ranges that a theorem's
+ * hypotheses allow. Its `testRanges` are ignored.
  *
- * A bound is a sum of terms, and each can hide an error in another. So the initial distance, the noise and each
+ * A bound is a sum of terms, and each can hide an error in another. In (1 - eta*mu)^k*D^2 + eta*sigma2/mu, a wrong
+ * noise term shows best for D = 0, and a wrong rate for sigma2 = 0. So the initial distance, the noise and each
  * parameter are often switched off, independently of each other.
+ *
+ * A test case is built from named positions in (0, 1), such as 'objective scenario' or 'eta' (`source.ts`). So a search
+ * can move one of them, or build the same test case for a longer horizon.
  */
 
 import { countWork } from '../../../common/work.ts';
@@ -27,7 +32,7 @@ import { pow } from '../../../numerics/pow.ts';
 import { withBalancedBound } from './balancedBound.ts';
 import { escapingAtHorizon, LONGEST_ESCAPE } from './escape.ts';
 import { FIELD_NAMES, withFieldsAt } from './fields.ts';
-import { type Approach, cornerOf, type Limit, listLimits, partsOf, valueToward } from './limits.ts';
+import { type Approach, jointLimit, type Limit, listLimits, partsOf, valueToward } from './limits.ts';
 import { itemAt, type Positions, type TestCaseSource } from './source.ts';
 
 type NamedScenario = [name: string, scenario: Scenario];
@@ -68,7 +73,8 @@ const INTEGERS = [2, 2, 3, 4, 4, 8, 16, 32];
 const COEFFICIENTS = [2, 3, 4, 8, 32, 1024, 32_768, 1_048_576];
 const COMPONENTS = [2, 2, 2, 2, 2, 2, 3, 3, 4, 8];
 /**
- * Runs separate exponentially only until they have left a local maximum. This fraction of the horizon shows that phase.
+ * Two runs from nearly the same local maximum separate exponentially, but only until they have left it. A run that
+ * starts there is often cut to this fraction of the horizon, which shows that phase.
  */
 const EARLY = 1 / 16;
 /** The range of the distances from an unstable stationary point at which a run that starts near it should end. */
@@ -180,7 +186,7 @@ export const freeParameters = ({ parameters }: Theorem): string[] =>
   Object.keys(parameters).filter((name) => parameters[name].kind !== 'formula');
 
 /** Completes an instance by the parameters at the given positions of their ranges. */
-export function withCornerParameters(
+export function withExtremeParameters(
   underTest: TheoremUnderTest,
   instance: TestCase['instance'],
   positions: Positions,
@@ -201,7 +207,7 @@ export function withCornerParameters(
   return parameters && { instance: moved, parameters };
 }
 
-export class Corners implements TestCaseSource {
+export class TinyProblems implements TestCaseSource {
   readonly horizons: readonly number[];
   readonly names: readonly string[];
   private readonly underTest: TheoremUnderTest;
@@ -263,7 +269,7 @@ export class Corners implements TestCaseSource {
     if (this.selection === 'displaced' && !this.isDisplaced(instance)) return undefined;
     const mayStopEarly = positions['objective data'] < PROBABILITY.early && this.selection !== 'escape';
     const isEarly = mayStopEarly && this.startsAtMaximum(instance);
-    const testCase = withCornerParameters(
+    const testCase = withExtremeParameters(
       this.underTest,
       instance,
       positions,
@@ -285,15 +291,15 @@ export class Corners implements TestCaseSource {
     const isSum = scenarios.every(({ axis, properties }) => axis !== 'objective' || properties.includes('finite-sum'));
     const limits = listLimits(this.underTest.theorem, scenarios).filter(({ scale }) => isSum || scale !== 'components');
     const ofStart = listLimits(this.underTest.theorem, escaping).filter(({ scale }) => scale === 'escape time');
-    return [...ofStart, ...limits, ...cornerOf(limits)];
+    return [...ofStart, ...limits, ...jointLimit(limits)];
   }
 
   private listScenarios(): Scenario[] {
     return this.axesByClaim.flat().flatMap((axis) => axis.scenarios.map(([, scenario]) => scenario));
   }
 
-  private escaping(): Corners {
-    return this.selection === 'escape' ? this : new Corners(this.underTest, this.claims, 'escape');
+  private escaping(): TinyProblems {
+    return this.selection === 'escape' ? this : new TinyProblems(this.underTest, this.claims, 'escape');
   }
 
   /** Returns the test cases on the way to a limit. The depths take the place of the horizons, which grow to match. */
@@ -306,7 +312,7 @@ export class Corners implements TestCaseSource {
       horizons: DEPTHS,
       build: (positions, depth) => {
         const long = limit.scale === 'dimension' ? [] : multiples.map((multiple) => multiple * depth);
-        // A floor shows soonest in a run from the minimizer.
+        // A term that does not fall with k, such as a noise floor, shows soonest in a run from the minimizer.
         const changed = limit.parts && { distance: () => this.leastDistance(0) };
         const T = itemAt(limit.isSize || long.length === 0 ? [...short, ...long] : long, positions['the horizon']);
         return depth < 2
@@ -389,7 +395,8 @@ export class Corners implements TestCaseSource {
 
 function chooseScenario(all: readonly NamedScenario[], position: number): NamedScenario | undefined {
   const idle = all.find(([, scenario]) => scenario.idle);
-  // The idle network is the complete graph, which has every spectral gap with any number of nodes.
+  // The `idle` network is the complete graph. With a weight on its diagonal, it has any spectral gap with any number of
+  // nodes.
   if (idle?.[1].axis === 'network') return idle;
   const scalable = all.filter(([, scenario]) => scenario.scaling && !scenario.idle);
   const others = all.filter(([, scenario]) => !scenario.scaling);
