@@ -69,6 +69,8 @@ export const FOLDER_READMES = [
   'scenarios',
   'src',
   'src/engines',
+  'src/engines/testing',
+  'src/engines/testing/confirm',
   'src/model',
   'test',
   'theorems',

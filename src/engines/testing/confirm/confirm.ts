@@ -1,19 +1,8 @@
 /**
  * Decides whether a comparison that fails or is too close in float64 is a counterexample or an effect of rounding.
  *
- * Take one step x_1 = x_0 - h*x_0 on f(x) = x^2/2, with x_0 = D = 3 and h = 0.3. The first claim below is true, and the
- * second is false. `decide` repeats the run with more and more digits, and looks at the excess, left minus right:
- *
- *     claim at k = 1               |x_1| <= (1 - h)*D             |x_1| <= (1 - h - 1e-20)*D
- *     float64                      2.1 <= 2.0999999999999996      2.1 <= 2.0999999999999996
- *     60 digits, snapped           no excess                      excess 3e-20
- *     90 digits, rounded up        not needed                     excess 3e-20
- *     120 digits, rounded down     not needed                     excess 3e-20
- *     outcome                      'holds'                        'violated', with both sides in 60 digits
- *
- * Float64 gives the same numbers for both claims, so no tolerance could tell them apart. One precise run is not enough
- * either, since an unstable method amplifies its rounding errors too. But those change with the precision, and a true
- * excess does not. So the outcome is
+ * `decide` repeats the run with more and more digits, and looks at the excess, left minus right. A rounding error
+ * changes with the precision, and a true excess does not. `README.md` has an example. The outcome is
  *
  *     'violated'   if the excess is the same, to six digits, in three consecutive arithmetics;
  *     'holds'      if it disappears in a snapping arithmetic, or falls below 1e-20 times its value in 60 digits;
