@@ -128,7 +128,7 @@ export function limitsInParts(
   underTest: TheoremUnderTest,
   claims: readonly Claim[],
 ): { limits?: string[]; fraction: number }[] {
-  const limits = underTest.theorem.computation ? [] : new TinyProblems(underTest, claims, 'limits').limits();
+  const limits = underTest.theorem.computation ? [] : new TinyProblems(underTest, claims, 'limits').limitsOfLongRuns();
   if (limits.length < 2) return [{ fraction: 1 }];
   const weightOf = (part: readonly Limit[]): number => part.reduce((sum, { weight }) => sum + weight, 0);
   const middle = limits.findIndex(({ weight }, i) => weightOf(limits.slice(0, i)) + weight / 2 > weightOf(limits) / 2);
@@ -144,7 +144,7 @@ export const raceToLimits: Screening = (underTest, claims, options) => {
   const { isThorough } = options.effort;
   const tinyProblems = new TinyProblems(underTest, claims, 'limits');
   const limits = tinyProblems
-    .limits()
+    .limitsOfLongRuns()
     .filter(({ isSize, title }) => (isSize || isThorough) && (options.limits?.includes(title) ?? true));
   const openClaims = new Set(claims.keys());
   return limits.flatMap((limit, i) => {

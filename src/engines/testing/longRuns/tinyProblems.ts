@@ -284,14 +284,16 @@ export class TinyProblems implements TestCaseSource {
 
   limits(): Limit[] {
     const scenarios = this.listScenarios();
-    const escaping = this.escaping()
-      .listScenarios()
-      .filter(({ axis }) => axis === 'objective');
     // The ordinary objectives that happen to be sums do not make the number of components a limit.
     const isSum = scenarios.every(({ axis, properties }) => axis !== 'objective' || properties.includes('finite-sum'));
     const limits = listLimits(this.underTest.theorem, scenarios).filter(({ scale }) => isSum || scale !== 'components');
-    const ofStart = listLimits(this.underTest.theorem, escaping).filter(({ scale }) => scale === 'escape time');
-    return [...ofStart, ...limits, ...jointLimit(limits)];
+    return [...limits, ...jointLimit(limits)];
+  }
+
+  /** The limits, and before them that of a start near an unstable stationary point, which only long runs can use. */
+  limitsOfLongRuns(): Limit[] {
+    const ofStart = listLimits(this.underTest.theorem, this.escaping().listScenarios());
+    return [...ofStart.filter(({ scale }) => scale === 'escape time'), ...this.limits()];
   }
 
   private listScenarios(): Scenario[] {

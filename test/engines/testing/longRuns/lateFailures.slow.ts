@@ -16,7 +16,7 @@ it('refutes a bound on the last iterate by a start near a local maximum', () => 
     method: 'x+ = x - ∇f(x)/(L*sqrt(T))',
     claim: '|∇f(x_T)|^2 <= 8*L*Delta/sqrt(T)',
   });
-  const [{ title }] = new TinyProblems(runner.underTest, runner.underTest.theorem.claims, 'limits').limits();
+  const [{ title }] = new TinyProblems(runner.underTest, runner.underTest.theorem.claims, 'limits').limitsOfLongRuns();
   const task = { id: 'limits', work: 0.2 * WORK_PER_SECOND, claims: [0], pool: [], limits: [title] } as const;
   const { claims } = withBudget(task.work, () => ALL_SEARCHES.limits.run(runner, task, {})).value;
   expect(claims[0].violation?.record.entry.scenario).toBe('non-convex/hillside');
