@@ -72,6 +72,7 @@ export const FOLDER_READMES = [
   'src/engines/testing',
   'src/engines/testing/confirm',
   'src/model',
+  'src/model/reader',
   'test',
   'theorems',
 ].map((folder) => `${folder}/README.md`);

@@ -70,6 +70,17 @@ const ANY_LOSSES: StatedAssumption = {
   isClassTooSmall: true,
 };
 
+/** The refusals that need the sorted hypotheses, in their order. Those that need one entry are in `rules.ts`. */
+const SORTED_RULES: readonly ((sorted: SortedTheorem) => void)[] = [
+  expectOneSpelling,
+  expectNormsOfShape,
+  expectNoAmbiguity,
+  expectOneMeaning,
+  (sorted) => expectComponents(sorted.parsed.named, componentNames(sorted), sorted.parsed.roles.counter),
+  ({ rule, parsed }) => rule && expectInitialNumbers(rule, parsed.initialParameters),
+  expectIndicesDefined,
+];
+
 /**
  * The `statement` of the result also has the declarations of the standard symbols.
  *
@@ -104,14 +115,8 @@ export function complete(statement: Statement, options: ReadingOptions = {}): Co
   const { parsed, constants, equations, conditions, assumptions, rule, problem, system } = sorted;
 
   // Reject unclear symbols, and declare the step sizes and counts that no hypothesis mentions.
-  expectOneSpelling(parsed);
-  expectNormsOfShape(sorted);
-  expectNoAmbiguity(sorted);
-  expectOneMeaning(sorted);
-  expectComponents(parsed.named, componentNames(sorted), parsed.roles.counter);
-  if (rule) expectInitialNumbers(rule, parsed.initialParameters);
+  for (const check of SORTED_RULES) check(sorted);
   const steps = stepSizes(sorted);
-  expectIndicesDefined(sorted);
   declareOpenParameters(sorted, steps);
   expectParametersStated(sorted);
   if (parsed.subject === 'data') expectIntegerHorizon(sorted);
@@ -178,7 +183,7 @@ export function complete(statement: Statement, options: ReadingOptions = {}): Co
 /**
  * ε is `eps`. The word `epsilon` keeps its name, by which a method in code may know it, so it cannot be mixed with ε.
  */
-function expectOneSpelling({ lines, claims, formulas, declared }: SortedTheorem['parsed']): void {
+function expectOneSpelling({ parsed: { lines, claims, formulas, declared } }: SortedTheorem): void {
   const uses = [...lines.nodes, ...[...claims, ...formulas].flatMap((formula) => allNodes(formula))].filter(
     (node) => node.kind === 'name',
   );
