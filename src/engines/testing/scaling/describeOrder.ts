@@ -46,13 +46,20 @@ export function describeGrowth(search: OrderSearch, rising: RisingRay, claim: As
 }
 
 /** Returns a test case with the numbers from which a reader can recompute its ratio. */
-export function describeMember({ underTest }: ScalingSpace, { testCase, left, ofBound }: Measurement): FamilyMember {
+export function describeMember(
+  { underTest, own }: ScalingSpace,
+  { testCase, left, ofBound }: Measurement,
+): FamilyMember {
   const { instance, parameters } = testCase;
-  const description = describeCase(underTest, testCase);
+  // The horizon of a computation is one of its fields.
+  const { T: _, ...others } = parameters;
+  const description = describeCase(underTest, own ? { instance, parameters: others } : testCase);
   const fields = AXES.map((axis) => (axis === 'objective' && description.formulaData) || instance[axis]?.instance);
-  const numbers = fields.flatMap((data) => Object.entries(data ?? {})).filter(([, value]) => Number.isFinite(value));
+  const numbers = [...fields, own && instance.own]
+    .flatMap((data) => Object.entries(data ?? {}))
+    .filter(([, value]) => Number.isFinite(value));
   const values = {
-    T: parameters.T,
+    ...(!own && { T: parameters.T }),
     ...Object.fromEntries(numbers),
     ...description.constants,
     ...description.parameters,

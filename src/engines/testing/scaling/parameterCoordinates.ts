@@ -18,7 +18,7 @@ import { type Coordinate, coordinate, LEVEL_STEP } from './coordinates.ts';
 type Logs = Readonly<Record<string, number>>;
 
 /** A parameter as a function of a coordinate u > 0. */
-interface MappedParameter {
+export interface MappedParameter {
   readonly coordinate: Coordinate;
   /** Returns a position from 0 to 1 in the parameter's range, or a function from that range to the value. */
   choose(u: number): ParameterChoices[string];
@@ -46,7 +46,7 @@ const isInfinite = (end: Expr): boolean => Math.abs(numeralValue(end)) === Numbe
 
 const clamp = (x: number, low: number, high: number): number => Math.min(high, Math.max(low, x));
 
-function mapParameter(
+export function mapParameter(
   name: string,
   rule: Exclude<ParameterRule, { kind: 'formula' }>,
   isHidden: boolean,

@@ -24,7 +24,7 @@ import type { InstanceGenerator } from '../../problems/generators.ts';
 import type { ProblemSetup } from '../../problems/problemSetup.ts';
 import { stepMap } from '../methods/stepMap.ts';
 import { apply, stationaryCovariance } from './matrices.ts';
-import { expectSmallArrays, type Fields, type Instance, shapeOf } from './shapes.ts';
+import { expectSmallArrays, type Fields, finiteRanges, type Instance, shapeOf } from './shapes.ts';
 import { addScaled, product, type Rows } from './vectors.ts';
 
 /** The second argument of a computation's `run`. */
@@ -78,6 +78,7 @@ export interface PathOptions {
 }
 
 interface Definition<F extends Fields, V> {
+  /** The ranges of its inputs. For an O(...) claim, a number with an unbounded range or an open end is a scale. */
   readonly instance?: F;
   /** Narrower ranges of the instance, from which random tests draw. Long runs use longer arrays, up to `instance`. */
   readonly testRanges?: { readonly [K in keyof F]?: string };
@@ -134,11 +135,17 @@ export function computation<const F extends Fields, V extends object = Record<ne
   const testCaseOf = (own: Instance<F>): CaseSpec => ({ scenarios: [], data: own, values: {} });
   const but = (changes: Partial<V>): Computation<F, V> =>
     computation({ ...definition, variant: { ...variant, ...changes } });
-  const tested = instance && shapeOf<F>({ ...instance, ...testRanges }, only);
-  expectSmallArrays({ ...instance, ...testRanges } as Fields);
-  const claimed = instance && testRanges && shapeOf(instance, only);
+  const narrower = { ...finiteRanges(instance), ...testRanges };
+  const tested = instance && shapeOf<F>({ ...instance, ...narrower }, only);
+  expectSmallArrays({ ...instance, ...narrower } as Fields);
+  const claimed = instance && Object.keys(narrower).length > 0 && shapeOf(instance, only);
   const shape = tested && claimed ? { ...tested, hypothesis: () => claimed } : tested;
-  return Object.assign(testCaseOf, { but, shape, precision, observe: Object.assign(observe, { estimates }) });
+  return Object.assign(testCaseOf, {
+    but,
+    shape,
+    precision,
+    observe: Object.assign(observe, { estimates, fields: instance }),
+  });
 }
 
 const numbersByInstance = new WeakMap<object, Measurements>();

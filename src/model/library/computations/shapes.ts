@@ -59,6 +59,19 @@ export function shapeOf<F extends Fields>(
   return Object.entries(only).reduce((shape, [description, test]) => filter(shape, description, test), unfiltered);
 }
 
+/** Returns ranges from which tests can draw the numbers that have no upper limit: '1..8' for '1..inf'. */
+export function finiteRanges(fields: Fields = {}): Fields {
+  const narrowed = Object.entries(fields).flatMap(([name, text]) => {
+    const [, first] = /^(\d+)\.\.(?:inf|∞)$/.exec(text) ?? [];
+    if (first) return [[name, `${first}..${Number(first) + 7}`]];
+    const [, bracket, low] = /^([[(])(.*),\s*\+?(?:inf|∞)[\])]$/.exec(text) ?? [];
+    if (low === undefined) return [];
+    const end = endOf(low, name);
+    return [[name, end === -Infinity ? '[-10, 10]' : `${bracket}${low}, ${end + 10}]`]];
+  });
+  return Object.fromEntries(narrowed);
+}
+
 function lengthRange(fields: Fields, size: string): [least: number, most: number] {
   const [, low, high] =
     /^(\d+)\.\.(\d+|inf|∞)$/.exec(fields[size] ?? (/^\d+$/.test(size) ? `${size}..${size}` : '')) ??

@@ -138,11 +138,12 @@ function worstCaseClaim(
 }
 
 function claimAboutOrder(context: CheckedTheorem, { where, spec, checked, assumes }: NamedClaim): AsymptoticClaim {
-  if (!context.runs && !context.system)
+  const fields = Object.values((context.spec.computation?.observe as Theorem['computation'])?.fields ?? {});
+  if (!context.runs && !context.system && !fields.some((range) => /\.\.(inf|∞)$/.test(range)))
     throw new DefinitionError({
       where,
-      problem: 'asymptotic notation can be checked only in a theorem about a method',
-      advice: 'Write the constant.',
+      problem: 'asymptotic notation can be checked only in a theorem about a method, or a computation with a scale',
+      advice: "Write the constant, or give the computation a count without a limit, such as T: '1..inf'.",
     });
   return asymptoticClaim(checked, spec, { reader: context.reader, assumes, where });
 }
