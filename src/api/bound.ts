@@ -7,6 +7,7 @@ import { literal } from '../language/ir/build.ts';
 import { freeSymbols, hasPlaceholder } from '../language/ir/formula.ts';
 import type { Expr } from '../language/ir/nodes.ts';
 import { formulaText } from '../language/print/formula.ts';
+import { mapMethod } from '../model/definitions/applyChange.ts';
 import type { Claim } from '../model/definitions/claim.ts';
 import type { Measure } from '../model/definitions/measure.ts';
 import type { RunView } from '../model/definitions/methodContext.ts';
@@ -164,11 +165,13 @@ export function boundEvaluator(
   const parameters = Object.entries(hypothesesOf(theorem)).filter(
     ([name, rule]) => missing(name).length === 0 && formulasOf(rule).every((end) => isComputable(end)),
   );
+  const { statement } = theorem;
   const restricted = theoremUnderTest(
     id,
     {
-      ...theorem,
-      method: undefined,
+      // The method does not run. So its parameters need no values, and no hypothesis on every iteration is tested.
+      ...mapMethod(theorem, ({ title, latex, init }) => ({ title, latex, init, parameters: {} })),
+      statement: { ...statement, hypotheses: statement.hypotheses.filter(({ forAllIterations }) => !forAllIterations) },
       parameters: Object.fromEntries(parameters),
       conditions: theorem.conditions.filter(isComputable),
     },

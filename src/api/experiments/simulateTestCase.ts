@@ -9,7 +9,8 @@ import { leftSideTitle } from '../../engines/reproduce/plan/sharedMeasure.ts';
 import { type ResultTable, tabulate } from '../../engines/reproduce/result/resultTable.ts';
 import type { Claim } from '../../model/definitions/claim.ts';
 import { isMeasured } from '../../model/definitions/measure.ts';
-import type { Measurements, Theorem } from '../../model/definitions/theorem.ts';
+import type { Measurements } from '../../model/definitions/subject.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
 import { definedParameters, determinedParameters } from '../../model/simulation/cases/bindParameters.ts';
 import {
   evaluateGiven,

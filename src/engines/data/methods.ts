@@ -6,7 +6,8 @@
 import { soleSymbol } from '../../language/ir/formula.ts';
 import type { Claim } from '../../model/definitions/claim.ts';
 import type { Measure } from '../../model/definitions/measure.ts';
-import type { Measurements, Theorem } from '../../model/definitions/theorem.ts';
+import type { Measurements } from '../../model/definitions/subject.ts';
+import type { Theorem } from '../../model/definitions/theorem.ts';
 import { distanceSquared } from '../../model/library/measures/distances.ts';
 import { averageGap, averageIterateGap, gap } from '../../model/library/measures/gaps.ts';
 import { prepare } from '../../model/simulation/run/prepareRuns.ts';

@@ -10,6 +10,7 @@ import { BoundlabError, UnsupportedError } from '../../common/errors.ts';
 import { conjunction, literal } from '../../language/ir/build.ts';
 import { freeSymbols, withValue } from '../../language/ir/formula.ts';
 import { firstAllowedBy, fromIteration } from '../../language/ir/schedule.ts';
+import { mapMethod } from '../../model/definitions/applyChange.ts';
 import { theoremUnderTest } from '../../model/simulation/setup/theoremUnderTest.ts';
 import { worstCase } from '../pep/worstCase.ts';
 import { MUTANTS, withStep } from '../testing/stages/vacuity.ts';
@@ -38,7 +39,7 @@ function holdsAtStart(question: Question, found: Answer, at: Observation['at']):
     const bound = withValue(withNumbers(question, found, at, 0), 'k', literal(0));
     const { id, theorem, library } = withRight(question.underTest, question.claim, bound);
     const claims = theorem.claims.map((claim) => ({ ...claim, when: undefined }));
-    const still = { ...theorem, claims, method: withStep(theorem.method!, MUTANTS.still) };
+    const still = { ...mapMethod(theorem, (method) => withStep(method, MUTANTS.still)), claims };
     const worst = worstCase(theoremUnderTest(id, still, library), { horizon: 1, claim: question.claim, symbols: at });
     const excess = worst.least ? worst.bound - worst.value : worst.value - worst.bound;
     return worst.status === 'solved' && Number.isFinite(worst.bound) && excess <= EQUAL * Math.abs(worst.bound);

@@ -3,7 +3,7 @@
 import { UnsupportedError } from '../../common/errors.ts';
 import { freeSymbols } from '../../language/ir/formula.ts';
 import { parameterFormula } from '../../model/definitions/method.ts';
-import type { Theorem } from '../../model/definitions/theorem.ts';
+import type { MethodTheorem, Theorem } from '../../model/definitions/theorem.ts';
 import { rulesBehind } from '../../model/simulation/cases/givenValues.ts';
 import { catchUnsupported } from '../../model/simulation/run/testRunner.ts';
 import type { LoadedTheorem } from '../../model/simulation/setup/registry.ts';
@@ -26,7 +26,7 @@ export interface Departure {
   /** Whether it equals the one before. */
   readonly standsStill: boolean;
   /** The theorem with its own method, if there is one that can run on this problem. */
-  readonly reference?: Theorem;
+  readonly reference?: MethodTheorem;
   /** The first iteration and coordinate in which the two differ by more than rounding, if there is one. */
   readonly difference?: {
     readonly k: number;
@@ -49,22 +49,23 @@ export function findDeparture(
   counterexample: Counterexample,
   original?: Theorem,
 ): Departure | undefined {
-  if (!solverOf(theorem.method)) return undefined;
+  if (!theorem.method || !solverOf(theorem.method)) return undefined;
   const { instance, params, at, seed, run } = counterexample;
   const { k } = at;
   const testCase = { instance, parameters: params } as TestCase;
-  const iteratesOf = ({ method }: Theorem, steps: readonly number[]): number[][] =>
+  const iteratesOf = ({ method }: MethodTheorem, steps: readonly number[]): number[][] =>
     iteratesAt(theoremUnderTest(id, { ...theorem, method }, library), testCase, steps, seed, run);
   const last = iteratesOf(theorem, k > 0 ? [k - 1, k] : [k]);
   const steps = Array.from({ length: Math.min(k, LAST_COMPARED) + 1 }, (_, i) => i);
   // The method may need an oracle that this problem lacks.
-  const expected = original && catchUnsupported(() => iteratesOf(original, steps));
+  const expected = original?.method && catchUnsupported(() => iteratesOf(original, steps));
   const isCompared = expected !== undefined && !(expected instanceof UnsupportedError);
   return {
     k,
     iterate: last.at(-1)!,
     standsStill: k > 0 && areEqual(last[0], last[1]),
-    ...(isCompared && { reference: original, difference: firstDifference(iteratesOf(theorem, steps), expected) }),
+    ...(isCompared &&
+      original?.method && { reference: original, difference: firstDifference(iteratesOf(theorem, steps), expected) }),
     ...splitParameters(theorem, counterexample),
   };
 }
@@ -83,11 +84,10 @@ function firstDifference(actual: readonly number[][], expected: readonly number[
 
 /** A solver that reads eta = h/L has also read h. */
 function splitParameters(
-  theorem: Theorem,
+  theorem: MethodTheorem,
   counterexample: Counterexample,
 ): Pick<Departure, 'unread' | 'counterexample'> {
-  const { parameters, methodArguments, claims } = theorem;
-  const method = theorem.method!;
+  const { method, parameters, methodArguments, claims } = theorem;
   const read = [...solverOf(method)!.read].flatMap((name) =>
     name in method.parameters
       ? [name, ...freeSymbols(parameterFormula({ method, with: methodArguments }, name))]

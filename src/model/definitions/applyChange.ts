@@ -3,6 +3,7 @@
 import { DefinitionError } from '../../common/errors.ts';
 import { numeralValue, operation, symbolic } from '../../language/ir/formula.ts';
 import type { Hypotheses, Hypothesis, Sort } from '../../language/ir/statement.ts';
+import type { Method } from './method.ts';
 import type { Change, Theorem } from './theorem.ts';
 
 /** Returns the statement that some parameters follow their rules. */
@@ -24,6 +25,11 @@ export function statementOfRules(rules: Theorem['parameters']): Hypotheses {
     }
   }
   return { symbols, hypotheses };
+}
+
+/** Replaces the method by a variant, such as one that counts its oracle calls. A theorem without one stays as it is. */
+export function mapMethod(theorem: Theorem, change: (method: Method) => Method): Theorem {
+  return theorem.method ? { ...theorem, method: change(theorem.method) } : theorem;
 }
 
 /** Gives some parameters other rules, which replace the hypotheses on them. */
@@ -62,12 +68,11 @@ export function applyChange(theorem: Theorem, change: Change & { readonly on?: u
   );
   const alone = change.on !== undefined;
   return {
-    ...withParameters(theorem, change.parameters ?? {}),
+    ...mapMethod(withParameters(theorem, change.parameters ?? {}), (method) => change.method ?? method),
     assumptions: alone ? [...theorem.assumptions, ...claim.assumes] : theorem.assumptions,
     claims: [{ ...claim, ...edits, assumes: alone ? [] : claim.assumes, expected: 'violated' }],
-    method: change.method ?? theorem.method,
     methodArguments: change.with ?? theorem.methodArguments,
-    computation: change.observe ?? theorem.computation,
+    ...(change.observe && { computation: change.observe }),
     checked: (change.method ?? change.with ?? change.observe) ? undefined : theorem.checked,
   };
 }

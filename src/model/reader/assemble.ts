@@ -5,6 +5,7 @@
  * the long run of a method, such as its rate on a quadratic, is turned into a computation (`asymptotics.ts`).
  */
 
+import { DefinitionError } from '../../common/errors.ts';
 import { splitIndexSuffix } from '../../language/check/references.ts';
 import { dimension } from '../../language/ir/dimension.ts';
 import { freeSymbols, soleSymbol, symbolic } from '../../language/ir/formula.ts';
@@ -16,7 +17,8 @@ import { averagedIn, type Claim, isConditional } from '../definitions/claim.ts';
 import type { Measure } from '../definitions/measure.ts';
 import { type BoundMethod, parameterFormula } from '../definitions/method.ts';
 import { expectHypothesesInDomains } from '../definitions/parameterDomains.ts';
-import type { CheckedFormulas, ConstantFormulas, Theorem, TheoremKind } from '../definitions/theorem.ts';
+import type { Observer, Subject } from '../definitions/subject.ts';
+import type { CheckedFormulas, ConstantFormulas, Theorem } from '../definitions/theorem.ts';
 import { assumptions } from '../library/assumptions.ts';
 import { gap } from '../library/measures/gaps.ts';
 import { gradientNormSquared } from '../library/measures/gradients.ts';
@@ -78,9 +80,7 @@ export function assemble(
     sources: listSources(spec.source),
     tier: spec.tier,
     assumptions: context.assumptions,
-    ...(simulatedMethod && { method: simulatedMethod.method }),
     methodArguments: simulatedMethod?.with ?? {},
-    ...(longRunMethod && { iterated: longRunMethod }),
     ...(notation && { notation }),
     ...(spec.shape && { shape: spec.shape }),
     checked: checkedFormulas(context),
@@ -101,9 +101,7 @@ export function assemble(
     estimatedConstants: ownFunction && estimatedConstants(context),
     functions: context.functions,
     given: (ownFunction?.lines ?? data?.lines ?? []).map((line) => withHypothesis(context, line)),
-    computation: computation?.observe,
     instance: computation?.shape as Theorem['instance'],
-    counts: data?.counts,
     precision: simulatedMethod ? 'any' : (computation?.precision ?? 'float64'),
     parameters: context.rules,
     ...(spec.testRanges && { testRanges: testRanges(context) }),
@@ -128,12 +126,13 @@ export function assemble(
     definitions: definingLines(context.subject.definitions),
     parse: (text, extraSymbols = []) => parseScalar(context, text, extraSymbols),
     conditions,
-    kind: kindOf(context, simulatedMethod),
     statement: context.numbers.statement,
     proposals,
     ...(spec.ofConstants?.length && { constantFormulas: constantFormulas(context, spec.ofConstants) }),
     measures,
-    ...system?.fields,
+    ...(system
+      ? { kind: 'system', ...system.fields }
+      : subjectOf(context, method, longRunMethod, computation?.observe)),
     claims: claims.map((claim) => ({
       ...claim,
       ...(notation && { notation }),
@@ -150,11 +149,20 @@ export function assemble(
   };
 }
 
-function kindOf({ spec, system, data }: Setting, method: BoundMethod | undefined): TheoremKind {
-  if (system) return 'system';
-  if (spec.points) return 'lemma';
-  if (data) return 'data';
-  return method ? 'method' : 'computation';
+function subjectOf(
+  { spec, data, at }: Setting,
+  method: BoundMethod | undefined,
+  iterated: BoundMethod | undefined,
+  computation: Observer | undefined,
+): Subject {
+  if (method && !iterated) return { kind: spec.points ? 'lemma' : 'method', method: method.method, computation };
+  if (!computation)
+    throw new DefinitionError({
+      where: at('method'),
+      problem: 'the claims have no subject',
+      advice: 'Give a method, data or a computation.',
+    });
+  return data ? { kind: 'data', computation, counts: data.counts } : { kind: 'computation', computation, iterated };
 }
 
 function variablesOf(claim: Partial<Pick<Claim, 'left' | 'right' | 'when' | 'scale' | 'quantifier'>>): Variable[] {

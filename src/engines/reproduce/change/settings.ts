@@ -259,7 +259,7 @@ function rejectName(request: Request, problem: VariableProblem, name: string, va
     const advice = isOfKappa ? `For the same ratio L/mu, set kappa = ${shortValue(L / mu)}.` : choices;
     reject(where, `${name} is a constant of the problem, which is computed from it`, advice);
   }
-  if (name in theorem.method!.parameters || name in theorem.definitions)
+  if (name in (theorem.method?.parameters ?? {}) || name in theorem.definitions)
     reject(where, `the theorem defines ${name} by a formula`, `${choices} Or change the method, with withMethod(...).`);
   return reject(where, `"${name}" is neither one of its parameters nor a quantity that this problem can vary`, choices);
 }

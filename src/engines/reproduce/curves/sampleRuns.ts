@@ -1,6 +1,7 @@
 /** Records one curve of `run`: it chooses the iterations, and follows the cost and the iterates of each run. */
 
 import { freeSymbols, symbolic } from '../../../language/ir/formula.ts';
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import type { Claim } from '../../../model/definitions/claim.ts';
 import { isMeasured, type Measure } from '../../../model/definitions/measure.ts';
 import type { Theorem } from '../../../model/definitions/theorem.ts';
@@ -161,7 +162,10 @@ export class RunMonitor {
     });
     const recorder: Measure = { title: 'iterates', symbol: '@iterates', dimension: '1', latex: '', start };
     const shown = this.planned.isApproximate ? theorem.measures.map(withSparseGradients) : theorem.measures;
-    return { ...theorem, method: this.meter.watch(theorem.method!), measures: [...shown, this.meter.clock, recorder] };
+    return {
+      ...mapMethod(theorem, (method) => this.meter.watch(method)),
+      measures: [...shown, this.meter.clock, recorder],
+    };
   }
 }
 

@@ -2,6 +2,7 @@
 
 import { InstanceError } from '../../../common/errors.ts';
 import { constantValue } from '../../../language/ir/intervals.ts';
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import type { ParameterRule, Theorem } from '../../../model/definitions/theorem.ts';
 import type { Problem } from '../../../model/problems/problem.ts';
 import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
@@ -89,7 +90,7 @@ export function withBatches(plan: RunPlan, parts: ProblemParts): RunPlan {
   if (batch === 1) return plan;
   const { underTest } = plan;
   const meter = new CostMeter(oracleCostsOf(parts, false), plan.isGossip);
-  const theorem = { ...underTest.theorem, method: meter.watch(underTest.theorem.method!), measures: [] };
+  const theorem = { ...mapMethod(underTest.theorem, (method) => meter.watch(method)), measures: [] };
   prepare({ ...underTest, theorem }, plan.testCase, 'float64').run(seededStreams(0), [1], true);
   if (!meter.calls.sample) return plan;
   const testCase = { ...plan.testCase, instance: { ...plan.testCase.instance, noise: instance.noise } };

@@ -1,5 +1,6 @@
 /** Observes a few iterations of a method, to learn its cost and whether it is plain gradient descent. */
 
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import type { Method } from '../../../model/definitions/method.ts';
 import type { Oracle } from '../../../model/problems/oracle.ts';
 import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
@@ -30,54 +31,61 @@ interface Iteration {
  * Runs the method without its proximal steps, and with alternating factors on the gradients, which reveal any memory.
  */
 function probe(underTest: TheoremUnderTest, testCase: TestCase, factor: number): Iteration[] {
-  const { title, latex, parameters, init } = underTest.theorem.method!;
   const iterations: Iteration[] = [];
-  const watchedInit: Method['init'] = (context, values) => {
-    const { space } = context;
-    const gradient = space.zeros();
-    const previousIterate = space.zeros();
-    const decrement = space.zeros();
-    // The point of the last gradient, relative to the iterate.
-    const offset = space.zeros();
-    const dot = (u: Vector, v: Vector): number => floatField.toNumber(space.dot(u, v));
-    let gradients = 0;
-    let total = 0;
-    const oracle = Object.create(context.oracle);
-    oracle.prox = ((x, _, out) => space.copy(out, x)) satisfies Oracle['prox'];
-    oracle.project = ((x, out) => space.copy(out, x)) satisfies Oracle['project'];
-    for (const [name, position] of Object.entries(GRADIENTS))
-      oracle[name] = (...args: Vector[]) => {
-        space.copy(offset, args[position - 1]);
-        space.addScaled(offset, floatField.of(-1), previousIterate);
-        Reflect.apply(context.oracle[name as keyof typeof GRADIENTS], context.oracle, args);
-        space.scale(args[position], floatField.of(iterations.length % 2 === 0 ? factor : 1 / 2));
-        space.copy(gradient, args[position]);
-        gradients++;
+  const watched =
+    (init: Method['init']): Method['init'] =>
+    (context, values) => {
+      const { space } = context;
+      const gradient = space.zeros();
+      const previousIterate = space.zeros();
+      const decrement = space.zeros();
+      // The point of the last gradient, relative to the iterate.
+      const offset = space.zeros();
+      const dot = (u: Vector, v: Vector): number => floatField.toNumber(space.dot(u, v));
+      let gradients = 0;
+      let total = 0;
+      const oracle = Object.create(context.oracle);
+      oracle.prox = ((x, _, out) => space.copy(out, x)) satisfies Oracle['prox'];
+      oracle.project = ((x, out) => space.copy(out, x)) satisfies Oracle['project'];
+      for (const [name, position] of Object.entries(GRADIENTS))
+        oracle[name] = (...args: Vector[]) => {
+          space.copy(offset, args[position - 1]);
+          space.addScaled(offset, floatField.of(-1), previousIterate);
+          Reflect.apply(context.oracle[name as keyof typeof GRADIENTS], context.oracle, args);
+          space.scale(args[position], floatField.of(iterations.length % 2 === 0 ? factor : 1 / 2));
+          space.copy(gradient, args[position]);
+          gradients++;
+        };
+      const started = init({ ...context, oracle }, values);
+      const step = typeof started === 'function' ? started : started.step;
+      return (x, k) => {
+        gradients = 0;
+        space.copy(previousIterate, x);
+        step(x, k);
+        total += gradients;
+        // A solver that runs ahead has taken the gradients of later steps too.
+        const { share } = started as Started;
+        if (share) gradients = (total * share(k + 1)) / (k + 1);
+        space.copy(decrement, previousIterate);
+        space.addScaled(decrement, floatField.of(-1), x);
+        const isParallel =
+          dot(decrement, gradient) ** 2 >= (1 - 1e-12) * dot(decrement, decrement) * dot(gradient, gradient);
+        iterations.push({
+          gradients,
+          stepSize:
+            isParallel && dot(offset, offset) === 0
+              ? dot(decrement, gradient) / (dot(gradient, gradient) || 1)
+              : Number.NaN,
+        });
       };
-    const started = init({ ...context, oracle }, values);
-    const step = typeof started === 'function' ? started : started.step;
-    return (x, k) => {
-      gradients = 0;
-      space.copy(previousIterate, x);
-      step(x, k);
-      total += gradients;
-      // A solver that runs ahead has taken the gradients of later steps too.
-      const { share } = started as Started;
-      if (share) gradients = (total * share(k + 1)) / (k + 1);
-      space.copy(decrement, previousIterate);
-      space.addScaled(decrement, floatField.of(-1), x);
-      const isParallel =
-        dot(decrement, gradient) ** 2 >= (1 - 1e-12) * dot(decrement, decrement) * dot(gradient, gradient);
-      iterations.push({
-        gradients,
-        stepSize:
-          isParallel && dot(offset, offset) === 0
-            ? dot(decrement, gradient) / (dot(gradient, gradient) || 1)
-            : Number.NaN,
-      });
     };
-  };
-  const theorem = { ...underTest.theorem, measures: [], method: { title, latex, parameters, init: watchedInit } };
+  const probed = ({ title, latex, parameters, init }: Method): Method => ({
+    title,
+    latex,
+    parameters,
+    init: watched(init),
+  });
+  const theorem = { ...mapMethod(underTest.theorem, probed), measures: [] };
   prepare({ ...underTest, theorem }, testCase, 'float64').run(seededStreams(0), [STEPS], true);
   return iterations;
 }

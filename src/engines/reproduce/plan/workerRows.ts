@@ -5,6 +5,7 @@
 
 import { InstanceError } from '../../../common/errors.ts';
 import { soleSymbol } from '../../../language/ir/formula.ts';
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import { type Method, parameterFormula } from '../../../model/definitions/method.ts';
 import type { Theorem } from '../../../model/definitions/theorem.ts';
 import type { Oracle } from '../../../model/problems/oracle.ts';
@@ -32,7 +33,7 @@ export function findWorkerCount({ method, methodArguments, training, parameters 
 /** Keeps the parameters that the theorem has chosen, and drops its bound. */
 export function onSplitRows(plan: RunPlan): RunPlan {
   const { theorem } = plan.underTest;
-  const underTest = { ...plan.underTest, theorem: { ...theorem, method: withOwnRows(theorem.method!) } };
+  const underTest = { ...plan.underTest, theorem: mapMethod(theorem, withOwnRows) };
   return { ...plan, underTest, ...withoutClaim(plan), reason: UNEQUAL_DATA, hasSplitRows: true };
 }
 

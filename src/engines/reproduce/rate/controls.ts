@@ -8,7 +8,7 @@ import { formatNumber } from '../../../common/layout.ts';
 import { suggestKnown } from '../../../common/suggestions.ts';
 import { literal } from '../../../language/ir/build.ts';
 import { freeSymbols, withValue } from '../../../language/ir/formula.ts';
-import { applyChange } from '../../../model/definitions/applyChange.ts';
+import { applyChange, mapMethod } from '../../../model/definitions/applyChange.ts';
 import { type Method, parameterFormula } from '../../../model/definitions/method.ts';
 import type { Step, Views } from '../../../model/definitions/methodContext.ts';
 import type { Ablation, Theorem } from '../../../model/definitions/theorem.ts';
@@ -70,12 +70,12 @@ export function runControls(sweep: Sweep, fit: Fit): { controls: ControlResult[]
   const isPlain = isPlainDescent(experiment.underTest, testCase);
   const removed = run([
     ...ablations(experiment),
-    ...withFirstStepSize(experiment),
+    ...withFirstStepSize(experiment, method),
     ...(testCase.instance.network ? [withoutCommunication(experiment)] : []),
   ]);
   // Centralized gradient descent is not a fair control for a distributed method that has one of its own.
   const isDistributed = removed.length > 0 && buildSetup(experiment.underTest, testCase.instance).problem?.components;
-  const plain = isDistributed ? [] : run(baseline(sweep, isPlain, fit.boundSlope));
+  const plain = isDistributed ? [] : run(baseline(sweep, method, isPlain, fit.boundSlope));
   const isNew = ({ fitted }: ControlResult): boolean =>
     !removed.some((other) => Math.abs(other.fitted - fitted) < toleranceOf(experiment, fitted) / 100);
   const controls = [
@@ -203,20 +203,20 @@ function measure(
 function prepareWith(
   experiment: Experiment,
   testCase: Case,
-  changes: Partial<Theorem>,
+  { method: other, ...changes }: Partial<Pick<Theorem, 'method' | 'methodArguments' | 'measures'>>,
   change = (step: Step): Step => step,
 ): Prepared {
   const underTest = underTestOf(experiment, testCase);
-  const theorem = { ...underTest.theorem, ...changes };
-  const { title, latex, parameters, init } =
-    testCase.hasSplitRows && changes.method ? withOwnRows(changes.method) : theorem.method!;
-  const changedInit: Method['init'] = (context, values) => {
-    const started = init(context, values);
-    const { step, views = {} } = typeof started === 'function' ? { step: started } : started;
-    return { step: change(step), views: changes.method ? strictViews(views) : views };
-  };
-  const method = { title, latex, parameters, init: changedInit };
-  return prepare({ ...underTest, theorem: { ...theorem, method } }, testCase, 'float64');
+  const theorem = mapMethod({ ...underTest.theorem, ...changes }, (own) => {
+    const { title, latex, parameters, init } = testCase.hasSplitRows && other ? withOwnRows(other) : (other ?? own);
+    const changedInit: Method['init'] = (context, values) => {
+      const started = init(context, values);
+      const { step, views = {} } = typeof started === 'function' ? { step: started } : started;
+      return { step: change(step), views: other ? strictViews(views) : views };
+    };
+    return { title, latex, parameters, init: changedInit };
+  });
+  return prepare({ ...underTest, theorem }, testCase, 'float64');
 }
 
 const strictViews = (views: Views): Views =>
@@ -236,22 +236,24 @@ function ablations(experiment: Experiment): Control[] {
 function ablationControl(experiment: Experiment, ablation: Ablation): Control {
   const { underTest, original } = experiment;
   const { method, methodArguments: formulas, computation } = applyChange(original.theorem, ablation);
-  const changed = { ...underTest, theorem: { ...underTest.theorem, computation, checked: undefined } };
   return {
     name: `without ${ablation.drops}`,
     kind: 'part',
     prepare: (testCase) =>
       computation
-        ? prepare(changed, testCase, 'float64')
+        ? prepare(
+            { ...underTest, theorem: { ...underTest.theorem, computation, checked: undefined } },
+            testCase,
+            'float64',
+          )
         : prepareWith(experiment, testCase, { method, methodArguments: formulas }),
   };
 }
 
 /** Builds a control that keeps its first step size, where the method adapts it to a swept parameter like the delay. */
-function withFirstStepSize(experiment: Experiment): Control[] {
+function withFirstStepSize(experiment: Experiment, method: Method): Control[] {
   const { underTest, swept, values } = experiment;
   const { theorem } = underTest;
-  const method = theorem.method!;
   if (sweepsIterations(experiment) || !(swept in method.parameters) || isStepSize(theorem, swept)) return [];
   const scopeOf = ([testCase]: readonly Case[]) =>
     prepare(underTestOf(experiment, testCase), testCase, 'float64').scope;
@@ -327,7 +329,7 @@ function baselineStepSize(sweep: Sweep, isStochastic: boolean, boundSlope: numbe
 }
 
 /** Builds the control gradient descent, or SGD if the method has noisy gradients or samples components. */
-function baseline(sweep: Sweep, isPlain: boolean, boundSlope: number): Control[] {
+function baseline(sweep: Sweep, method: Method, isPlain: boolean, boundSlope: number): Control[] {
   const { experiment } = sweep;
   const { problem, noise, compressor } = buildSetup(experiment.underTest, sweep.cases.at(-1)!.instance);
   const hasNoise = noise !== undefined && !noise.inexact;
@@ -367,7 +369,7 @@ function baseline(sweep: Sweep, isPlain: boolean, boundSlope: number): Control[]
         for (let i = 0; i < epoch; i++) step(x, epoch * k + i);
       };
     };
-    return prepareWith(experiment, testCase, { method: { ...underTest.theorem.method!, init } });
+    return prepareWith(experiment, testCase, { method: { ...method, init } });
   }
   const name = `${isStochastic ? 'SGD' : 'gradient descent'} with step ${rule.text}`;
   return [{ name, kind: isPlain ? 'step size' : 'part', prepare: prepareBaseline }];

@@ -7,6 +7,7 @@
  * length.
  */
 
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import type { Measure } from '../../../model/definitions/measure.ts';
 import type { Method } from '../../../model/definitions/method.ts';
 import type { Oracle } from '../../../model/problems/oracle.ts';
@@ -111,9 +112,11 @@ export function countPasses({ underTest, last: { plan, oracleCosts } }: ChangedE
       };
     return watched;
   };
-  const method = meter.watch(underTest.theorem.method!);
-  const init: Method['init'] = (context, values) =>
-    method.init({ ...context, oracle: counting(context.oracle, ['value'], 'losses') }, values);
+  const counted = (method: Method): Method => ({
+    ...method,
+    init: (context, values) =>
+      method.init({ ...context, oracle: counting(context.oracle, ['value'], 'losses') }, values),
+  });
   const measures = underTest.theorem.measures.map(
     ({ title, symbol, dimension, latex, start }): Measure => ({
       title,
@@ -123,7 +126,7 @@ export function countPasses({ underTest, last: { plan, oracleCosts } }: ChangedE
       start: (view) => start({ ...view, oracle: counting(view.oracle, ['value', 'gradient'], 'measure') }),
     }),
   );
-  const theorem = { ...underTest.theorem, method: { ...method, init }, measures };
+  const theorem = { ...mapMethod(underTest.theorem, (method) => counted(meter.watch(method))), measures };
   const totals = new Map<unknown, PassesPerIteration>();
   prepare({ ...underTest, theorem }, plan.testCase, 'float64').run(seededStreams('pace'), [1, 2, 4], true, ({ k }) => {
     totals.set(k, { ...calls, gradients: meter.read(k as number).passes });

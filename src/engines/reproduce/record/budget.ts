@@ -2,6 +2,7 @@
 
 import { InstanceError } from '../../../common/errors.ts';
 import { formatNumber } from '../../../common/layout.ts';
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
 import { seededStreams } from '../../../numerics/random.ts';
 import { CostMeter, type CostUnit, type OracleCosts } from '../experiment/cost.ts';
@@ -42,7 +43,7 @@ export function measureCostGrowth(plan: RunPlan, oracleCosts: OracleCosts, unit:
   const { underTest, testCase, isGossip } = plan;
   expectFeasibleLoops(plan, INCREMENTS);
   const meter = new CostMeter(oracleCosts, isGossip);
-  const theorem = { ...underTest.theorem, method: meter.watch(underTest.theorem.method!), measures: [meter.clock] };
+  const theorem = { ...mapMethod(underTest.theorem, (method) => meter.watch(method)), measures: [meter.clock] };
   const T = underTest.mentioned.has('T') ? testCase.parameters.T : Math.max(PILOT_STEPS, testCase.parameters.T);
   const prepared = prepare(
     { ...underTest, theorem },
@@ -67,7 +68,7 @@ export function measureCostGrowth(plan: RunPlan, oracleCosts: OracleCosts, unit:
   if (last && T < PILOT_STEPS) return { ...last, increment: last.cost, period: T };
   throw new InstanceError({
     where: unit,
-    problem: `${theorem.method.title} ${unit === 'rounds' ? 'has no rounds after which its workers agree' : 'evaluates no gradients'}`,
+    problem: `${theorem.method?.title} ${unit === 'rounds' ? 'has no rounds after which its workers agree' : 'evaluates no gradients'}`,
     advice: 'Count its iterations instead, with the option "steps".',
   });
 }

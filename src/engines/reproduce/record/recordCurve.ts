@@ -17,7 +17,7 @@
 
 import { freeSymbols } from '../../../language/ir/formula.ts';
 import type { Claim } from '../../../model/definitions/claim.ts';
-import type { Measurements } from '../../../model/definitions/theorem.ts';
+import type { Measurements } from '../../../model/definitions/subject.ts';
 import { type Comparer, comparer } from '../../../model/simulation/compare/compare.ts';
 import { BYTES_PER_ROW, expectMemory } from '../../../model/simulation/memory.ts';
 import type { Prepared } from '../../../model/simulation/run/prepareRuns.ts';

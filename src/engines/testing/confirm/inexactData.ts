@@ -9,7 +9,7 @@
 import { hypotOf } from '../../../common/arrays.ts';
 import { COUNT } from '../../../language/ir/build.ts';
 import type { Claim } from '../../../model/definitions/claim.ts';
-import type { Measurements } from '../../../model/definitions/theorem.ts';
+import type { Measurements } from '../../../model/definitions/subject.ts';
 import { AXES, conditionAssumption, fieldOf, isCondition } from '../../../model/problems/assumption.ts';
 import type { Facts } from '../../../model/problems/facts.ts';
 import type { ProblemSetup } from '../../../model/problems/problemSetup.ts';

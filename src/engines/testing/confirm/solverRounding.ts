@@ -14,6 +14,7 @@
  */
 
 import { maxOf } from '../../../common/arrays.ts';
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import type { Method } from '../../../model/definitions/method.ts';
 import type { Oracle } from '../../../model/problems/oracle.ts';
 import type { Objective } from '../../../model/problems/problem.ts';
@@ -73,7 +74,7 @@ function findMeasuredViolation(
   function repeat(repetition: number, only: readonly ComparisonRecord[], isPrecise: boolean): ComparisonRecord[] {
     const repeated = attemptFarOut(() => {
       const { testCase, transform } = rescaled(underTest, entry.testCase, ENLARGEMENT);
-      const theorem = { ...underTest.theorem, method: withAmplifiedRounding(method!, repetition) };
+      const theorem = mapMethod(underTest.theorem, (solver) => withAmplifiedRounding(solver, repetition));
       const amplified = new TestRunner({ ...underTest, theorem }, seed, effort, (setup) =>
         transform(isPrecise ? withPreciseOracles(setup) : setup),
       );

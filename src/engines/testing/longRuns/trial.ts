@@ -1,6 +1,8 @@
 /** Screens a test case with a few runs in float64. This decides nothing, but selects what is worth a test. */
+
 import { abortingAfter, workDone } from '../../../common/work.ts';
 import { compile } from '../../../language/ir/formula.ts';
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import type { Claim } from '../../../model/definitions/claim.ts';
 import type { Method } from '../../../model/definitions/method.ts';
 import { ruledOut } from '../../../model/simulation/cases/userTestCase.ts';
@@ -74,8 +76,7 @@ export class Screen {
     this.claims = claims;
     this.seed = seed;
     const { theorem, id } = underTest;
-    const method = theorem.method && this.countingWorkers(theorem.method);
-    this.underTest = { ...underTest, theorem: { ...theorem, method } };
+    this.underTest = { ...underTest, theorem: mapMethod(theorem, (method) => this.countingWorkers(method)) };
     this.comparers = claims.map((claim) => comparer(claim, floatField, `theorem ${id}`));
   }
 

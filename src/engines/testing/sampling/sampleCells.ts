@@ -32,7 +32,7 @@ import { literal } from '../../../language/ir/build.ts';
 import { compile, freeSymbols } from '../../../language/ir/formula.ts';
 import type { Expr } from '../../../language/ir/nodes.ts';
 import { type Claim, hasSamplingBound, needsExactMeans } from '../../../model/definitions/claim.ts';
-import type { Measurements } from '../../../model/definitions/theorem.ts';
+import type { Measurements } from '../../../model/definitions/subject.ts';
 import { generalizationGap } from '../../../model/library/measures/generalization.ts';
 import { roughField } from '../../../model/simulation/arithmetics.ts';
 import { type Comparer, type Comparison, comparer } from '../../../model/simulation/compare/compare.ts';

@@ -215,7 +215,10 @@ class LargeDataSearch {
     this.evaluations++;
     const [result] = this.objective.measure(testCase);
     if (!result && !this.isRefuted) this.skipped++;
-    for (const [name, value] of Object.entries(result ? this.underTest.theorem.counts!(testCase.instance.own) : {}))
+    const { theorem } = this.underTest;
+    for (const [name, value] of Object.entries(
+      result && theorem.kind === 'data' ? theorem.counts(testCase.instance.own) : {},
+    ))
       this.maxIntegers[name] = Math.max(value, this.maxIntegers[name] ?? value);
     // The objective returns no ratio for an excess.
     if (result && !result.isSampled && Number.isFinite(result.ratio))

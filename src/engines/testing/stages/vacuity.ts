@@ -8,6 +8,7 @@ import { freeSymbols, previousKeys } from '../../../language/ir/formula.ts';
 import type { Expr } from '../../../language/ir/nodes.ts';
 import { constantIndex, isApply } from '../../../language/ir/traverse.ts';
 import { spanText } from '../../../language/syntax/source.ts';
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import type { Claim } from '../../../model/definitions/claim.ts';
 import type { Method } from '../../../model/definitions/method.ts';
 import type { MethodContext, Step } from '../../../model/definitions/methodContext.ts';
@@ -185,7 +186,7 @@ function vanishes(runner: TestRunner, claim: Claim, entry: LabeledTestCase): boo
 /** Returns runners for the method that does not move and for the reversed method, in this order. */
 export function mutantRunners(underTest: TheoremUnderTest, seed: number, effort: Effort): TestRunner[] {
   return Object.values(MUTANTS).map((mutate) => {
-    const theorem = { ...underTest.theorem, method: withStep(underTest.theorem.method!, mutate) };
+    const theorem = mapMethod(underTest.theorem, (method) => withStep(method, mutate));
     return new TestRunner({ ...underTest, theorem }, seed, effort);
   });
 }

@@ -4,7 +4,7 @@ import { DefinitionError } from '../../../common/errors.ts';
 import { compile } from '../../../language/ir/formula.ts';
 import { formulaText } from '../../../language/print/formula.ts';
 import type { Claim } from '../../../model/definitions/claim.ts';
-import type { Measurements } from '../../../model/definitions/theorem.ts';
+import type { Measurements } from '../../../model/definitions/subject.ts';
 import { textsOf } from '../../../model/problems/assumption.ts';
 import { NoTestCase } from '../../../model/simulation/cases/generateTestCase.ts';
 import { drawPool } from '../../../model/simulation/cases/testCasePool.ts';

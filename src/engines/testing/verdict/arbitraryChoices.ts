@@ -14,6 +14,7 @@ import {
   shiftOf,
 } from '../../../language/ir/traverse.ts';
 import { formulaText } from '../../../language/print/formula.ts';
+import { mapMethod } from '../../../model/definitions/applyChange.ts';
 import type { Method } from '../../../model/definitions/method.ts';
 import type { Theorem } from '../../../model/definitions/theorem.ts';
 import { prepare } from '../../../model/simulation/run/prepareRuns.ts';
@@ -52,11 +53,14 @@ export function arbitraryValues(
     const rows = isMatrix ? value.map((row, i) => [`${label}[${i + 1}]`, row]) : [[label, value]];
     for (const [key, row] of rows) choices[key] = flatEntries(row).map(floatField.toNumber);
   };
-  const init: Method['init'] = (context, parameters) => {
-    context.concrete!.onChoice = record;
-    return theorem.method!.init(context, parameters);
-  };
-  const recording = { ...underTest, theorem: { ...theorem, method: { ...theorem.method!, init } } };
+  const recorded = (method: Method): Method => ({
+    ...method,
+    init(context, parameters) {
+      context.concrete!.onChoice = record;
+      return method.init(context, parameters);
+    },
+  });
+  const recording = { ...underTest, theorem: mapMethod(theorem, recorded) };
   const everyStep = Array.from({ length: steps + 1 }, (_, k) => k);
   prepare(recording, testCase, 'float64').run(streams, everyStep);
   return choices;

@@ -19,7 +19,7 @@ import type { CaseSpec } from '../../definitions/caseSpec.ts';
 import type { Method } from '../../definitions/method.ts';
 import { bindMethod, parameterFormula } from '../../definitions/method.ts';
 import { expectInDomain } from '../../definitions/parameterDomains.ts';
-import type { Measurements, Observation, ObserveContext } from '../../definitions/theorem.ts';
+import type { Measurements, Observation, ObserveContext } from '../../definitions/subject.ts';
 import type { InstanceGenerator } from '../../problems/generators.ts';
 import type { ProblemSetup } from '../../problems/problemSetup.ts';
 import { stepMap } from '../methods/stepMap.ts';

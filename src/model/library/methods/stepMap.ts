@@ -14,7 +14,7 @@ import { matrices, type SquareMatrix } from '../../../numerics/spaces/matrices.t
 import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
 import type { Method } from '../../definitions/method.ts';
 import type { Views } from '../../definitions/methodContext.ts';
-import type { Machine } from '../../definitions/theorem.ts';
+import type { Machine } from '../../definitions/subject.ts';
 import type { Oracle } from '../../problems/oracle.ts';
 import { viewName } from '../../simulation/compile/updateRule.ts';
 

@@ -23,7 +23,7 @@ import { floatField } from '../../../numerics/spaces/float64.ts';
 import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
 import type { CaseSpec } from '../../definitions/caseSpec.ts';
 import { tableOf } from '../../definitions/parameterRules.ts';
-import type { Measurements } from '../../definitions/theorem.ts';
+import type { Measurements } from '../../definitions/subject.ts';
 import { type Computation, computation } from '../../library/computations/computation.ts';
 import { shapeOf } from '../../library/computations/shapes.ts';
 import { cachingCompiler, Evaluation } from '../../simulation/dense/evaluator.ts';

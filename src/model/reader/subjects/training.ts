@@ -57,7 +57,7 @@ function reject(where: string, problem: string, advice: string): never {
 /** @throws {@link DefinitionError} if an assumption or a claim has no clear meaning for a random training set. */
 export function withTrainingSet(theorem: Theorem, at: FieldName): Theorem {
   const { measures, assumptions, parameters } = theorem;
-  if (!measures.some(({ training }) => training)) return theorem;
+  if (!theorem.method || !measures.some(({ training }) => training)) return theorem;
   expectAssumptionsOnEachLoss(theorem, at('assumes'));
   expectOneKindOfSet(theorem, at('claim'));
   for (const measure of measures) expectNoOptimum(measure, at('claim'));
@@ -80,7 +80,7 @@ export function withTrainingSet(theorem: Theorem, at: FieldName): Theorem {
   if (hasWorkers && !parameters.m)
     reject(at('where'), 'the number of examples of each worker is missing', 'Add m ∈ ℕ. There are n workers.');
   const { method, methodArguments } = theorem;
-  if (hasWorkers && method?.parameters.m && !method.checked && !methodArguments.m)
+  if (hasWorkers && method.parameters.m && !method.checked && !methodArguments.m)
     reject(
       at('method'),
       `m counts the examples of each worker, and is also a parameter of ${method.title}`,

@@ -60,11 +60,12 @@ function* undefinedMethodParameters(
   theorem: Theorem,
   scope: ReturnType<typeof scopeOf>,
 ): Generator<BrokenHypothesis, undefined> {
+  if (!theorem.method) return;
   // A step size 1/L or h_k/L is undefined if L = 0. A schedule may be undefined at k = 0 alone, where it is not used.
   const constants = { ...scope };
   const firstIterations = [0, 1].map((k) => ({ ...scope, k: floatField.of(k) }));
-  for (const name of Object.keys(theorem.method?.parameters ?? {})) {
-    const formula = parameterFormula({ method: theorem.method!, with: theorem.methodArguments }, name);
+  for (const name of Object.keys(theorem.method.parameters)) {
+    const formula = parameterFormula({ method: theorem.method, with: theorem.methodArguments }, name);
     const symbols = freeSymbols(formula);
     if (!symbols.every((symbol) => symbol in firstIterations[0])) continue;
     const values = firstIterations.map(compile(formula, floatField));
@@ -73,8 +74,8 @@ function* undefinedMethodParameters(
       yield { hypothesis: name, text: `${name} = ${formulaText(formula, theorem.notation)} = ${values[1]}` };
     // So is a method that takes L itself and divides by it. Any other value outside a domain is an error in the
     // theorem.
-    if (floatField.toNumber(values[0]) === 0 && !isInDomain(theorem.method!, name, 0))
-      yield { hypothesis: name, text: `${name} = 0, but the method needs ${describeDomain(theorem.method!, name)}` };
+    if (floatField.toNumber(values[0]) === 0 && !isInDomain(theorem.method, name, 0))
+      yield { hypothesis: name, text: `${name} = 0, but the method needs ${describeDomain(theorem.method, name)}` };
     if (!symbols.includes('k')) constants[name] = values[0];
   }
   for (const divisor of constantDivisors(theorem.method?.checked)) {

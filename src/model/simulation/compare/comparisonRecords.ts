@@ -11,7 +11,7 @@ import { formulaText } from '../../../language/print/formula.ts';
 import { floatField } from '../../../numerics/spaces/float64.ts';
 import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
 import { averagedIn, type Claim, isConditional } from '../../definitions/claim.ts';
-import type { Measurements } from '../../definitions/theorem.ts';
+import type { Measurements } from '../../definitions/subject.ts';
 import type { Precision } from '../arithmetics.ts';
 import { pathWeight } from '../enumerate.ts';
 import type { Observed } from '../run/prepareRuns.ts';

@@ -6,7 +6,7 @@ import { freeSymbols } from '../../../language/ir/formula.ts';
 import type { Expr } from '../../../language/ir/nodes.ts';
 import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
 import { type Claim, everyRun } from '../../definitions/claim.ts';
-import type { Measurements } from '../../definitions/theorem.ts';
+import type { Measurements } from '../../definitions/subject.ts';
 import type { Precision } from '../arithmetics.ts';
 import { pathWeight } from '../enumerate.ts';
 import { rowScope, rowScopes } from '../run/rowScope.ts';

@@ -3,7 +3,7 @@
 import { pow } from '../../../numerics/pow.ts';
 import type { Streams } from '../../../numerics/random.ts';
 import type { Scalar } from '../../../numerics/spaces/space.ts';
-import type { Measurements } from '../../definitions/theorem.ts';
+import type { Measurements } from '../../definitions/subject.ts';
 import type { TestCase } from '../setup/testCase.ts';
 import type { Prepared } from './prepareRuns.ts';
 

@@ -16,7 +16,8 @@ import type { Streams } from '../../../numerics/random.ts';
 import { floatField } from '../../../numerics/spaces/float64.ts';
 import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
 import type { Method } from '../../definitions/method.ts';
-import type { Measurements } from '../../definitions/theorem.ts';
+import type { Measurements, Observer } from '../../definitions/subject.ts';
+import type { MethodTheorem } from '../../definitions/theorem.ts';
 import type { Problem } from '../../problems/problem.ts';
 import type { ProblemSetup } from '../../problems/problemSetup.ts';
 import { FIELDS, type Precision } from '../arithmetics.ts';
@@ -89,7 +90,9 @@ export function prepare(
   const A = FIELDS[mode.replace(' moments', '') as Precision];
   const scope = scopeOf(underTest, testCase, setup, A);
   const context = { underTest, setup, scope, A, mode };
-  return theorem.computation ? prepareComputation(context) : prepareMethod(context, testCase.parameters.T);
+  if (!theorem.method) return prepareComputation(context, theorem.computation);
+  if (theorem.computation) return prepareComputation(context, theorem.computation);
+  return prepareMethod(context, theorem, testCase.parameters.T);
 }
 
 /** What all runs of a test case share. */
@@ -100,7 +103,7 @@ interface RunContext extends Pick<Prepared, 'A' | 'scope'> {
 }
 
 /** Prepares a theorem that computes its measurements in code. The oracles are built only if that code uses them. */
-function prepareComputation(context: RunContext): Prepared {
+function prepareComputation(context: RunContext, observe: Observer): Prepared {
   const { setup, scope, A, mode } = context;
   let interpretation: (() => Interpretation) | undefined;
   const machine = (): Interpretation => {
@@ -114,14 +117,17 @@ function prepareComputation(context: RunContext): Prepared {
       countWork(WORK.computation);
       // Refresh the data outside the run, so that it stays in the arena for the next one.
       interpretation?.();
-      return runComputation(context, machine, streams);
+      return runComputation(context, observe, machine, streams);
     },
   };
 }
 
 /** Prepares to run the theorem's method for `horizon` iterations. */
-function prepareMethod({ underTest, setup, scope, A, mode }: RunContext, horizon: number): Prepared {
-  const { theorem } = underTest;
+function prepareMethod(
+  { underTest, setup, scope, A, mode }: RunContext,
+  theorem: MethodTheorem,
+  horizon: number,
+): Prepared {
   const objective = setup.problem ?? NO_OBJECTIVE;
   const isTrained = theorem.training !== undefined;
   const interpretation = cachedInterpretation(
@@ -139,7 +145,7 @@ function prepareMethod({ underTest, setup, scope, A, mode }: RunContext, horizon
     if (!steps) expectMemory(`theorem ${underTest.id}`, 1, horizon, BYTES_PER_ROW.measured);
     return (steps ??= filled(horizon + 1, (k) => k));
   }
-  const method = theorem.method!.external ? withSetting(underTest) : theorem.method!;
+  const method = theorem.method.external ? withSetting(underTest, theorem.method) : theorem.method;
   const parameters = methodParameters(method, theorem.methodArguments, scope, A);
   const batched = method.external && !isTrained ? new BatchedRuns(method, parameters, horizon) : undefined;
   let scopeWithInitialValues: Record<string, Scalar> | undefined;
@@ -174,8 +180,7 @@ function prepareMethod({ underTest, setup, scope, A, mode }: RunContext, horizon
 }
 
 /** An update rule says itself whether its gradient is stochastic. Other code is told what the theorem assumes. */
-function withSetting({ id, theorem, library, mentioned }: TheoremUnderTest): Method {
-  const method = theorem.method!;
+function withSetting({ id, theorem, library, mentioned }: TheoremUnderTest, method: Method): Method {
   const assumesNoise = requirementsOf(library, theorem, id).some(({ assumption }) => assumption.axis === 'noise');
   const setting = { usesHorizon: mentioned.has('T'), hasExactGradients: theorem.claims.length > 0 && !assumesNoise };
   const init: Method['init'] = ({ concrete, ...context }, values) =>
@@ -232,6 +237,7 @@ function interpret(setup: ProblemSetup, mode: Mode, A: Field): Interpretation {
 
 function runComputation(
   { underTest, setup, scope, A, mode }: RunContext,
+  observe: Observer,
   machine: () => Interpretation,
   streams: Streams,
 ): Observed {
@@ -252,7 +258,7 @@ function runComputation(
     return A.toNumber(value);
   };
   const context = { streams, parameters: scope, constants: scope, A, number, machine };
-  const { constants, rows, roundingErrors = {} } = sharedArena().during(() => theorem.computation!(setup, context));
+  const { constants, rows, roundingErrors = {} } = sharedArena().during(() => observe(setup, context));
   // In float64 a number is its own scalar.
   const toArithmetic = (measurements: Measurements): Measurements => {
     if (A === floatField) return measurements;

@@ -5,7 +5,7 @@ import { initialKey, previousKey } from '../../../language/ir/formula.ts';
 import type { Scalar, Vector } from '../../../numerics/spaces/space.ts';
 import type { Measure } from '../../definitions/measure.ts';
 import type { Observer } from '../../definitions/methodContext.ts';
-import type { Measurements } from '../../definitions/theorem.ts';
+import type { Measurements } from '../../definitions/subject.ts';
 import type { RoundingErrors } from '../compare/compare.ts';
 import type { Started } from '../compile/method.ts';
 import type { Interpretation } from '../setup/interpret.ts';

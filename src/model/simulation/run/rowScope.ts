@@ -2,7 +2,7 @@
 
 import { countWork } from '../../../common/work.ts';
 import type { Field, Scalar } from '../../../numerics/spaces/space.ts';
-import type { Measurements } from '../../definitions/theorem.ts';
+import type { Measurements } from '../../definitions/subject.ts';
 
 /** The work of reading one row, and of comparing it. */
 export const ROW_WORK = 40;

@@ -2,7 +2,7 @@
 
 import type { Measure } from '../../definitions/measure.ts';
 import type { Method } from '../../definitions/method.ts';
-import type { Measurements } from '../../definitions/theorem.ts';
+import type { Measurements } from '../../definitions/subject.ts';
 import type { RoundingErrors } from '../compare/compare.ts';
 
 /** What the rows hold, and when they end. */

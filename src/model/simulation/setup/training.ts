@@ -14,7 +14,7 @@ import { floatField, floatsOf } from '../../../numerics/spaces/float64.ts';
 import type { Field, Scalar, Vector } from '../../../numerics/spaces/space.ts';
 import type { Method } from '../../definitions/method.ts';
 import type { Training, TrainingSet } from '../../definitions/methodContext.ts';
-import type { DeclaredCase, Theorem, TheoremStatement } from '../../definitions/theorem.ts';
+import type { DeclaredCase, Theorem } from '../../definitions/theorem.ts';
 import { meanObjective } from '../../problems/functions/sum.ts';
 import { oracleOf } from '../../problems/oracle.ts';
 import type { ConcreteProblem } from '../../problems/oracleDefinition.ts';
@@ -31,7 +31,7 @@ export const PROBE = 'testExample';
 type Scope = Readonly<Record<string, Scalar>>;
 
 /** Returns the number n of components that the method sees, and the number m of examples in each. */
-export function trainingSizes({ training }: TheoremStatement, scope: Scope, A: Field): { n: number; m: number } {
+export function trainingSizes({ training }: Theorem, scope: Scope, A: Field): { n: number; m: number } {
   const { n, m } = training?.sizes ?? { n: A.toNumber(scope.n), m: training?.hasWorkers ? A.toNumber(scope.m) : 1 };
   if ([n, m].every((count) => Number.isInteger(count) && count > 0)) return { n, m };
   throw new InstanceError({ where: 'training set', problem: `n = ${n} and m = ${m} must be positive integers` });
