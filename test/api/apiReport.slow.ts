@@ -31,8 +31,10 @@ const format = (type: ts.Type): string =>
 function describeExport({ name, symbol }: Export): string[] {
   if (symbol.flags & ts.SymbolFlags.Value) return [`${name}: ${format(checker.getTypeOfSymbol(symbol))}`];
   const type = checker.getDeclaredTypeOfSymbol(symbol);
-  if (type.isUnion()) return [`type ${name} = ${type.types.map(format).sort().join(' | ')}`];
-  const properties = (type.flags & ts.TypeFlags.Object ? checker.getPropertiesOfType(type) : []).filter(
+  // A theorem is a union of its kinds, and each of them has the promised fields.
+  const isTheorem = ['Theorem', 'AdaptableTheorem'].includes(name);
+  if (type.isUnion() && !isTheorem) return [`type ${name} = ${type.types.map(format).sort().join(' | ')}`];
+  const properties = (isTheorem || type.flags & ts.TypeFlags.Object ? checker.getPropertiesOfType(type) : []).filter(
     (property) => !isExperimental(property) && (!PROMISED_IN_PART.test(name) || IN_PROMISE.has(property.name)),
   );
   const describeProperty = (property: ts.Symbol): string =>

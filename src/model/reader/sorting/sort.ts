@@ -16,6 +16,7 @@ import { Constants, mayBeNoise, type Property, withoutRepeats } from '../assumpt
 import { inWrittenOrder } from '../assumptions/citedFormulas.ts';
 import { hasRounds, isAboutLosses, trainingKindsIn, withImplied } from '../assumptions/implied.ts';
 import { withOracleRoles } from '../assumptions/oracleRoles.ts';
+import { withScaledNoise } from '../assumptions/scaledNoise.ts';
 import { extractAssumptions, type RecognizedFormula } from '../assumptions/writtenOut.ts';
 import type { Default } from '../fields/defaults.ts';
 import type { Rules, TheoremSpec } from '../fields/theoremSpec.ts';
@@ -23,7 +24,6 @@ import { isProjectionCall, nodesIn } from '../formulas/nodes.ts';
 import { headOf, isRandomQuantity } from '../formulas/relations.ts';
 import { symbolsIn } from '../formulas/scalars.ts';
 import { impliedSum, inferCount, limitsOfSums } from '../methodLines/componentCount.ts';
-import { withScaledNoise } from '../methodLines/scaledNoise.ts';
 import { type Lines, withLines } from '../methodLines/trees.ts';
 import type { Statement } from '../statement/statement.ts';
 import { type FieldName, familyNames, parsedDefinitions } from '../subjects/subject.ts';

@@ -5,11 +5,11 @@ import { explicitRule, isNoisyGradient } from '../../../language/check/shorthand
 import { flattened, offsetOf, operandNodes, scriptsOf } from '../../../language/check/targets.ts';
 import { allNodes, type Node, type StatementNode } from '../../../language/syntax/ast.ts';
 import { fail } from '../../../language/syntax/source.ts';
-import { mayBeNoise, type Property } from '../assumptions/assumptions.ts';
 import { callNode, nodesIn } from '../formulas/nodes.ts';
 import type { Relation } from '../formulas/relations.ts';
+import { linesOf } from '../methodLines/trees.ts';
 import type { ParsedTheorem } from '../sorting/parse.ts';
-import { linesOf } from './trees.ts';
+import { mayBeNoise, type Property } from './assumptions.ts';
 
 /** These hold for a multiple of the noise if they hold for the noise. */
 const SCALE_FREE = ['unbiased', 'symmetric-noise'];
