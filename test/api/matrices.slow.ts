@@ -1,11 +1,36 @@
 /** Tests theorems, solvers and problems whose iterate is a matrix. */
 import { describe, expect, it } from 'vitest';
 import { compareIterates } from '../../src/api/solvers/compareIterates.ts';
-import { explainVerdict, loadMethod, Problem, run, type Solver } from '../../src/index.ts';
+import { check, explainVerdict, loadMethod, Problem, run, type Solver, theorem } from '../../src/index.ts';
+import { muon } from '../../src/model/library/methods/muon.ts';
 import { typesetTheorem } from '../../src/output/statement/typesetTheorem.ts';
 import { library } from '../support/library.ts';
 import { roundTripChanges } from '../support/roundTrip.ts';
-import { defined, MUON, SHAPE, SPECTRAL, STEP, verdictOf, withError } from './matricesFixtures.ts';
+import { inReleaseSuite } from '../support/tiers.ts';
+
+const SHAPE = 'W_0 ∈ ℝ^(m x n)';
+const SPECTRAL = '|∇f(X) - ∇f(Y)|_* <= L*|X - Y|_op';
+const STEP = 'W+ = W - eta*polar(∇f(W))';
+const DESCENT = 'f(W+) <= f(W) - eta*|∇f(W)|_* + L*eta^2/2';
+const SPECTRAL_DESCENT = {
+  method: `${SHAPE}; ${STEP}`,
+  assumes: [SPECTRAL],
+  where: ['eta > 0'],
+  claim: DESCENT,
+};
+
+const MUON = {
+  method: `${SHAPE}; G_t = ∇f(W_t; ξ_t); M_0 = G_0; M_t = beta*M_{t-1} + (1 - beta)*G_t; O_t = polar(M_t); W_{t+1} = W_t - eta*O_t`,
+  assumes: [SPECTRAL, 'unbiased', 'E[|∇f(W; ξ) - ∇f(W)|_F^2] <= sigma^2'],
+  where: ['eta > 0', '0 <= beta < 1'],
+};
+
+const withError = (norm: string): string =>
+  `f(W_{t+1}) <= f(W_t) - eta*|∇f(W_t)|_* + 2*eta*|∇f(W_t) - M_t|_${norm} + L*eta^2/2`;
+
+type Spec = Parameters<typeof theorem>[0];
+const defined = (changes: object) => theorem({ ...SPECTRAL_DESCENT, ...changes } as Spec);
+const verdictOf = (changes: object) => check(defined(changes), { quick: true });
 
 describe('reading', () => {
   it.each<[string, object]>([
@@ -115,5 +140,19 @@ describe('problems', () => {
     expect(rows.map(({ value }) => value)).toEqual(
       [Math.log(3), Math.log(1 + 2 / Math.E)].map((x) => expect.closeTo(x, 12)),
     );
+  });
+});
+
+inReleaseSuite(() => {
+  describe('checking', () => {
+    it('accepts that bound in the nuclear norm', () => {
+      expect(verdictOf({ ...MUON, claim: withError('*') }).verdict).toBe('holds');
+    });
+
+    it('lets a claim on the built-in Muon use the sizes', () => {
+      const ofCode = { method: muon({ eta: 'eta' }), where: ['x_0 ∈ ℝ^(m x n)', 'eta > 0'] };
+      expect(verdictOf({ ...ofCode, claim: '|x+ - x|_F^2 <= eta^2*min(m, n)' }).verdict).toBe('holds');
+      expect(verdictOf({ ...ofCode, claim: '|x+ - x|_F^2 <= eta^2*sqrt(min(m, n))' }).verdict).toBe('violated');
+    });
   });
 });

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
 import type { ComposedInstance } from '../../../src/model/simulation/setup/testCase.ts';
 import { library } from '../../support/library.ts';
-import { oneIn } from '../../support/tiers.ts';
+import { inReleaseSuite, oneIn } from '../../support/tiers.ts';
 
 const GD = 'gd/convex-last-iterate-exact';
 
@@ -55,4 +55,17 @@ it.each(oneIn(36, withClaims))('has a default for %s on which a claim applies', 
   const { rows, outside } = simulateTestCase(id, { runs: 2 });
   expect(outside).toBeUndefined();
   expect(rows.some(({ claims }) => claims.some((sides) => sides !== null))).toBe(true);
+});
+
+inReleaseSuite(() => {
+  it('measures the train/test gap with 1,000 examples and 10,000 iterations', () => {
+    const { constants, rows } = simulateTestCase('stability/sgd-convex-uniform', {
+      set: { n: 1000 },
+      steps: 10_000,
+      runs: 10,
+    });
+    expect(constants).toMatchObject({ n: 1000, T: 10_000 });
+    expect(rows.at(-1)!.claims[0]!.ratio).toBeGreaterThan(0);
+    expect(rows.at(-1)!.claims[0]!.ratio).toBeLessThan(1);
+  });
 });

@@ -1,9 +1,8 @@
 /** Tests how the command line loads a user's files, and its errors for invalid ones. */
-
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { oneIn } from '../../support/tiers.ts';
+import { inReleaseSuite, oneIn } from '../../support/tiers.ts';
 import {
   BOUND,
   boundlab,
@@ -16,7 +15,24 @@ import {
   writeText,
   writeTheorem,
 } from '../boundlab.ts';
-import { SCENARIO } from './userFileFixtures.ts';
+
+const SCENARIO = `
+import { scenario } from 'boundlab';
+import { list, positive, real, record, diagonalQuadratic } from 'boundlab/functions';
+const steepValley = scenario({
+  title: 'steep',
+  satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'quadratic'],
+  instance: record({ curvature: positive(0.1, 10), start: list('d', real(-5, 5)) }, { d: [2, 2] }),
+  build: ({ curvature, start }) => ({
+    dim: 2,
+    start,
+    minimizer: [0, 0],
+    minimum: 0,
+    objective: diagonalQuadratic([curvature, curvature / 10]),
+    constants: { mu: curvature / 10, L: curvature },
+  }),
+});
+`;
 
 /** Writes a file in a temporary folder and checks it. */
 async function checkFile(
@@ -226,4 +242,35 @@ it.each(oneIn(2, ['1', '2']))('reports each import that never finishes, with %s 
   expect(status).toBe(2);
   expect(stdout).toContain('1 passed');
   for (const name of stuck) expect(stdout + stderr).toMatch(new RegExp(`${name}.*top-level await never finishes`));
+});
+
+inReleaseSuite(() => {
+  const LIE = SCENARIO.replace('L: curvature', 'L: curvature / 10');
+
+  describe('a scenario in a file', () => {
+    it('is validated, and used to test the theorems that are named with it', async () => {
+      const folder = emptyFolder();
+      const path = writeText(folder, 'valley.ts', SCENARIO);
+      const ended = await boundlab(['check', path, 'gd/pl-linear', '--quick', '--json', '--quiet'], folder);
+      expect(ended.status).toBe(0);
+      const [audit, verdict] = jsonLines<{ scenarios: { name: string }[] }>(ended);
+      expect(audit).toMatchObject({ schema: 'boundlab/audit@1', scenario: 'steep-valley', verdict: 'holds' });
+      expect(verdict.scenarios.map(({ name }) => name)).toContain('steep-valley');
+    });
+
+    it('is reported as invalid if it declares a wrong constant, while the theorem is not refuted', async () => {
+      const folder = emptyFolder();
+      const path = writeText(folder, 'valley.ts', LIE);
+      const { status, stdout, stderr } = await boundlab(
+        ['check', path, 'gd/convex-last-iterate-exact', '--quiet'],
+        folder,
+      );
+      expect(status).toBe(2);
+      expect(stdout).toMatch(
+        /✗ smooth: "\|∇f\(x\) - ∇f\(y\)\| <= L\*\|x - y\|" is false at x = .*: [\d.]+ is not at most [\d.]+/,
+      );
+      expect(stdout).not.toContain('VIOLATED');
+      expect(stderr).toContain('The scenario is wrong, not gd/convex-last-iterate-exact');
+    });
+  });
 });

@@ -1,5 +1,6 @@
 /** Tests `reproduce` on statements without an experiment: true, loose and false bounds, and broken methods. */
 import { expect, it } from 'vitest';
+import { method } from '../../../src/define.ts';
 import { judgeRate } from '../../../src/engines/reproduce/judge.ts';
 import { planExperiment, rateClaims } from '../../../src/engines/reproduce/plan/plan.ts';
 import { runControls } from '../../../src/engines/reproduce/rate/controls.ts';
@@ -9,7 +10,7 @@ import { theorem } from '../../../src/model/reader/theorem.ts';
 import { theoremUnderTest } from '../../../src/model/simulation/setup/theoremUnderTest.ts';
 import { explainReproduction } from '../../../src/output/format/reproduction.ts';
 import { library } from '../../support/library.ts';
-import { oneIn } from '../../support/tiers.ts';
+import { byTier, inReleaseSuite, oneIn } from '../../support/tiers.ts';
 import { measureRate } from './measureRate.ts';
 
 const NOISE = 'unbiased bounded-variance(sigma2)';
@@ -111,4 +112,36 @@ it('shows that a longer delay needs a shorter step', () => {
   expect([status, fitted]).toEqual(['same rate', expect.closeTo(1, 0.7)]);
   expect(controls[0].name).toBe('with the step size of tau = 4');
   expect(controls[0].points.at(-1)!.measured).toBeGreaterThan(2 * points.at(-1)!.bound!);
+});
+
+inReleaseSuite(() => {
+  const ISOLATED = ['x_i+ = x_i - eta*∇f_i(x_i; ξ_i)', 'x+ = mean_i x_i+'];
+  const BROKEN: [string, string[]][] = [
+    ['variance-reduction/spider', ['i ~ 1..n', 'x+ = x - eta*∇f_i(x)']],
+    ['sharpness/sam-unnormalized-nonconvex', ['x+ = x - eta*∇f(x + rho*∇f(x)) if k < 60 else x']],
+    [
+      'distributed/scaffold-nonconvex',
+      ['y_i = x', 'H times: ξ_i ~ D, y_i = y_i - eta*∇f_i(y_i; ξ_i)', 'x+ = mean_i y_i'],
+    ],
+    ['decentralized/d-psgd', ISOLATED],
+    ['distributed/local-sgd-heterogeneous-nonconvex', ISOLATED],
+  ];
+
+  it.each(byTier({ gate: BROKEN.slice(0, 3), robustness: BROKEN }))(
+    'exceeds the bound of %s with a broken method',
+    (id, steps) => {
+      const broken = { ...library.theorems[id], checked: undefined, method: method({ title: 'Broken', steps }) };
+      expect(measureRate(broken).status).toBe('bound exceeded');
+    },
+  );
+
+  it('keeps the local steps, although the bound is smallest without them', () => {
+    expect(measureRate('distributed/local-sgd-heterogeneous-nonconvex').constants.H).toBeGreaterThan(1);
+  });
+
+  it('shows the client drift of local SGD, which SGD does not have', () => {
+    const { status, fitted, controls, caveat } = measureRate('distributed/local-sgd-heterogeneous-nonconvex');
+    expect([status, fitted, caveat]).toEqual(['same rate', expect.closeTo(2, 1), undefined]);
+    expect(controls[0].fitted).toBeCloseTo(1, 0);
+  });
 });

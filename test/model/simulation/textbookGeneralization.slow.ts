@@ -1,12 +1,28 @@
 /** Tests two statements on generalization as textbooks print them, and their false variants. */
-
 import { describe, expect, it } from 'vitest';
 import { simulateTestCase } from '../../../src/api/experiments/simulateTestCase.ts';
 import { check } from '../../../src/index.ts';
 import { proximalOnLine } from '../../../src/model/simulation/setup/proximalOnLine.ts';
 import { floatField as A } from '../../../src/numerics/spaces/float64.ts';
 import { roundTripChanges } from '../../support/roundTrip.ts';
-import { withBound, withDeviation } from './textbookGeneralizationFixtures.ts';
+import { stated } from '../../support/stated.ts';
+import { inReleaseSuite } from '../../support/tiers.ts';
+
+const withBound = (bound: string) =>
+  stated({
+    assumes: ['convex@each', 'lipschitz(G)@each'],
+    method: 'x+ = argmin_u (f(u) + lambda*|u - x_0|^2)',
+    where: ['lambda > 0'],
+    claim: `E[genGap] <= ${bound}`,
+  }).theorem;
+
+const withDeviation = (deviation: string) =>
+  stated({
+    assumes: ['convex@each', 'smooth(L)@each', 'lipschitz(G)@each', '0 <= f_i(x) <= M, ∀ x ∈ X'],
+    method: 'x+ = proj(x - eta*∇f(x))',
+    where: ['eta <= 2/L', 'b = 2*G^2*eta*T/n', '0 < delta < 1'],
+    claim: `P[genGap <= b + (2*n*b + M)*${deviation}] >= 1 - delta`,
+  }).theorem;
 
 describe('regularized risk minimization', () => {
   it.each([
@@ -39,5 +55,19 @@ describe('the bound with high probability for losses in [0, M] on a set', () => 
     const subject = withDeviation('sqrt(log(1/delta)/(2*n))');
     expect(check(subject, { quick: true }).verdict).toBe('holds');
     expect(roundTripChanges(subject)).toEqual([]);
+  });
+});
+
+inReleaseSuite(() => {
+  describe('regularized risk minimization', () => {
+    it('passes the bound of Shalev-Shwartz and Ben-David (2014)', () => {
+      expect(check(withBound('2*G^2/(lambda*n)')).verdict).toBe('holds');
+    });
+  });
+
+  describe('the bound with high probability for losses in [0, M] on a set', () => {
+    it('is violated with 1/n in place of 1/sqrt(n)', () => {
+      expect(check(withDeviation('sqrt(log(1/delta)/2)/n')).verdict).toBe('violated');
+    });
   });
 });

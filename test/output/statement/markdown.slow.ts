@@ -1,7 +1,9 @@
+import katex from 'katex';
 import { expect, it } from 'vitest';
 import { library } from '../../../src/api/handbook.ts';
 import { theorem } from '../../../src/index.ts';
-import { statementMarkdown } from '../../../src/output/statement/markdown.ts';
+import { statementMarkdown, theoremMarkdown } from '../../../src/output/statement/markdown.ts';
+import { inReleaseSuite } from '../../support/tiers.ts';
 
 it('states the hypotheses on parameters that the method does not use', () => {
   const stated = theorem({
@@ -31,4 +33,19 @@ it('does not repeat the name of a sequence before its equations', () => {
   const markdown = statementMarkdown({ theorem: library.theorems['networks/init-he-forward-variance'], library });
   expect(markdown).toContain('- $h_1 = ');
   expect(markdown).toContain('- $W_{\\ell} \\sim ');
+});
+
+inReleaseSuite(() => {
+  const FORMULA = /\$\$(.+?)\$\$|\$([^$]+)\$/gs;
+
+  it('typesets every theorem of the handbook, with the rule of its method', () => {
+    const formulas = new Set<string>();
+    for (const [id, stated] of Object.entries(library.theorems)) {
+      const markdown = theoremMarkdown({ theorem: stated, library });
+      for (const [, displayed, inline] of markdown.matchAll(FORMULA)) formulas.add(displayed ?? inline);
+      expect(markdown.replace(FORMULA, ''), id).not.toContain('$');
+      if (stated.method && stated.kind !== 'lemma') expect(markdown, id).toContain('\n\n$$\\begin{gathered}');
+    }
+    for (const latex of formulas) katex.renderToString(latex, { strict: false, output: 'mathml' });
+  });
 });

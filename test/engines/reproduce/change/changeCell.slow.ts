@@ -1,9 +1,9 @@
 /** Tests that `reproduce` repeats a cell of the survey, and that each option changes one part of it. */
-
 import { inspect } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import { loadTheorem, Problem, type ReproduceOptions, reproduce, run, theorem } from '../../../../src/index.ts';
-import { oneIn } from '../../../support/tiers.ts';
+import type { Results } from '../../../../src/integrations/results.ts';
+import { inReleaseSuite, oneIn } from '../../../support/tiers.ts';
 
 const NESTEROV = 'momentum/nesterov-strongly-convex';
 
@@ -181,4 +181,20 @@ it('fits no factor to an oscillation, and advises scaling the columns', () => {
   const { curves, setting } = reproduce('momentum:strongly-convex', { on, set: { T: 100_000 } });
   expect(curves[0]).toMatchObject({ status: 'measured', rate: null, note: expect.stringContaining('oscillates') });
   expect(setting.join()).toContain('standardize');
+});
+
+inReleaseSuite(() => {
+  const valuesOf = ({ rows }: Results, role = 'method') =>
+    rows.filter((row) => row.role === role).map(({ value }) => value);
+
+  describe('a variant of the method', () => {
+    it.each([
+      ['gd:scaling', 'x+ = x - eta*∇f(x)'],
+      ['lpf-sgd:pl', 'i = 1..M; u_i ~ normal; x+ = x - eta*mean_i g_i(x + s*u_i)'],
+    ] as const)('keeps the cell %s, and has the original next to it', (cell, rule) => {
+      const variant = reproduce(loadTheorem(cell).withMethod(rule));
+      expect(valuesOf(variant)).toEqual(valuesOf(reproduce(cell)));
+      expect(valuesOf(variant, 'control')).toEqual(valuesOf(variant));
+    });
+  });
 });

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { problems, property } from '../../../../src/fast-check.ts';
 import { check, explainVerdict, theorem, worstCase } from '../../../../src/index.ts';
-import { oneIn } from '../../../support/tiers.ts';
+import { inReleaseSuite, oneIn } from '../../../support/tiers.ts';
 
 const quickly = (spec: object) => check(theorem({ title: 'mine', ...spec } as never), { quick: true });
 
@@ -148,4 +148,28 @@ it('has the worst case of smooth convex Lipschitz functions, which a Huber funct
     claim: 'gap <= L*D^2/(4*k + 2)',
   });
   expect(worstCase(subject, { steps: 3, set: { L: 1, G: 0.1 } }).value).toBeCloseTo(0.1 * 0.7 - 0.005, 7);
+});
+
+inReleaseSuite(() => {
+  describe('(L0, L1)-smoothness', () => {
+    it('passes a true claim although both sides overflow in every arithmetic', () => {
+      const subject = theorem({
+        assumes: ['(L0, L1)-smooth', 'bounded-below'],
+        method: 'x+ = x - eta*∇f(x)',
+        where: ['eta > 0'],
+        claim: '|∇f(x)|^2 <= 8*(L0 + 4*L1^2*gap)*gap',
+      });
+      expect(check(subject).verdict).toBe('holds');
+    });
+  });
+
+  it('passes a true claim whose left side overflows just before its bound, on data', () => {
+    const subject = theorem({
+      assumes: ['finite-sum(n)', 'convex@each', 'mean-squared-smooth(L)', 'minimizer'],
+      method: 'x+ = x - eta*∇f(x)',
+      where: ['eta > 0'],
+      claim: 'mean_i |∇f_i(x) - ∇f_i(x*)|^2 <= 2*sqrt(n)*L*gap',
+    });
+    expect(check(subject).verdict).toBe('holds');
+  });
 });

@@ -1,9 +1,17 @@
 /** Tests the verdicts of whole checks under written-out hypotheses without a name. */
-
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { TheoremJson } from '../../../../src/model/reader/json.ts';
-import { oneIn } from '../../../support/tiers.ts';
-import { verdictOf } from './writtenHypothesesFixtures.ts';
+import { check } from '../../../../src/api/check.ts';
+import { property } from '../../../../src/fast-check.ts';
+import { type TheoremJson, theoremFromJson } from '../../../../src/model/reader/json.ts';
+import { roundTripChanges } from '../../../support/roundTrip.ts';
+import { byTier, inReleaseSuite, oneIn } from '../../../support/tiers.ts';
+
+function verdictOf(spec: TheoremJson, isQuick = true) {
+  const theorem = theoremFromJson(spec);
+  expect(roundTripChanges(theorem)).toEqual([]);
+  return check(theorem, { quick: isQuick });
+}
 
 const tex = String.raw;
 
@@ -89,4 +97,21 @@ it('refutes on a concave quadratic that an expansive gradient implies strong con
   const assumes = ['|∇f(x) - ∇f(y)| >= mu*|x - y|'];
   const claim = 'f(y) >= f(x) + <∇f(x), y - x> + mu/2*|x - y|^2';
   expect(verdictOf({ assumes, claim }).verdict).toBe('violated');
+});
+
+inReleaseSuite(() => {
+  it.each(['G/(1 - a)', 'G*(1 - a)^2'])(
+    'does not loosen the constants of %s until the hypothesis fails',
+    async (bound) => {
+      const spec = {
+        method: 'x+ = x - ∇f(x)/L',
+        assumes: ['L-smooth', `|∇f(x)|_inf <= ${bound}`],
+        testRanges: { T: '1..2' },
+      };
+      const json = { ...spec, claim: `|x+ - x|_inf <= ${bound}/L` };
+      // Only the drawn test cases loosen constants, so many draws test more than a long search.
+      await fc.assert(property(theoremFromJson(json)), { numRuns: 200 });
+      expect(verdictOf(json, byTier({ gate: true, robustness: false })).verdict).toBe('holds');
+    },
+  );
 });
