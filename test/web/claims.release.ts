@@ -110,7 +110,7 @@ describe.skipIf(!browser)('the runs and controls of the survey’s page', () => 
   it('opens with each "See it" a run that has the stated ratio', async () => {
     const promises: string[] = [];
     await open({ hasEngine: false });
-    for (const link of await listTheorems())
+    for (const [link] of (await listTheorems()).map((address) => address.split('?')))
       for (const claim of library.theorems[link.replace('#/theorem/', '')].claims.keys()) {
         await visit(`${link}?claim=${claim}`);
         const links = tightness().getByText('See it');
