@@ -59,7 +59,7 @@ function expectShownAsRun(shown: LiveAnswer, claim: number): void {
 
 const fraction = fc.nat(999).map((n) => n / 1000);
 
-it.each(oneIn(4, THEOREMS))('shows the run and its hypotheses for any settings of %s', (theorem) => {
+it.each(oneIn(4, THEOREMS))('shows the run and its hypotheses for any settings of %s', async (theorem) => {
   const pick = <T>(items: readonly T[], position: number): T => items[Math.floor(position * items.length)];
   const settings = fc.tuple(fraction, fraction, fc.array(fc.tuple(fraction, fraction), { maxLength: 3 }));
   let answered = 0;
@@ -88,7 +88,7 @@ it.each(oneIn(4, THEOREMS))('shows the run and its hypotheses for any settings o
       a.controls.map(({ key }) => key).filter((key) => b.controls.some((other) => other.key === key));
     expect(common(shown, preset)).toEqual(common(preset, shown));
   });
-  fc.assert(property, { numRuns: 12 });
+  await fc.assert(property, { numRuns: 12 });
   expect(answered).toBeGreaterThan(6);
 });
 
