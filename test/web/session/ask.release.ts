@@ -10,11 +10,16 @@ const descent = (claim: string): TheoremForm => ({ assumes: 'convex', method: 'x
 
 describe('the answer to a query', () => {
   it('copies the inferred step size and the limits of the inferred bound', () => {
-    const copies = Object.values(QUESTIONS).flatMap((form) => answer(form).found ?? []);
-    expect(copies.length).toBeGreaterThan(3);
-    for (const { latex, claim } of copies) if (claim) expect(latex).not.toContain('?');
-    const { latex, only } = answer({ ...descent('f(x) - f* <= ?'), method: 'x+ = x - h*∇f(x)/L', where: '0 < h < 2' })
-      .found!;
-    expect(latex.includes('Suppose')).toBe(only !== undefined);
+    const answers = Object.values(QUESTIONS)
+      .map(answer)
+      .filter(({ found }) => found);
+    expect(answers.length).toBeGreaterThan(3);
+    for (const { found, copies } of answers) if (found!.claim) expect(copies!.latex).not.toContain('?');
+    const { found, copies } = answer({
+      ...descent('f(x) - f* <= ?'),
+      method: 'x+ = x - h*∇f(x)/L',
+      where: '0 < h < 2',
+    });
+    expect(copies!.latex.includes('Suppose')).toBe(found!.only !== undefined);
   });
 });
