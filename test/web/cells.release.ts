@@ -70,7 +70,7 @@ describe.skipIf(!browser)('the page of the stored survey', () => {
     await open('stored.html', '#/');
     const columns = Object.keys(COLUMNS);
     const links = new Map<ReturnType<typeof listCells>[number], string>();
-    for (const cell of listCells(rows)) {
+    for (const cell of listCells(rows).filter(({ implied }) => !implied)) {
       const row = page.locator(`tr:has(th a[href="#/survey/${cell.method}"])`);
       links.set(cell, (await row.locator('.cell').nth(columns.indexOf(cell.setting)).getAttribute('href'))!);
     }
