@@ -59,7 +59,7 @@ function exceeds({ horizon, symbols, value }: ExactRecord, tested: Expr): boolea
   return value > (1 + FLOAT_MARGIN) * (compile(bound, floatField)(scope as never) as unknown as number);
 }
 
-/** Returns the numerals other than 0 and the exponents of symbols, which the units determine. */
+/** Returns the numerals of a formula. It skips 0, and exponents such as the 2 of D^2, which the units determine. */
 function numbersIn(formula: Expr): Expr[] {
   if (
     formula.op === 'variable' ||

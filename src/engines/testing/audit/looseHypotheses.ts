@@ -10,7 +10,13 @@ import { requirementsOf } from '../../../model/simulation/setup/registry.ts';
 import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 import { premisesOf, tightTerms } from '../../../model/simulation/setup/writtenHypotheses.ts';
 
-/** Returns a warning unless each term of each certified hypothesis is tight on some test case. */
+/**
+ * Returns a warning unless each term of each certified hypothesis is tight on some test case.
+ *
+ * A hypothesis that is written as a formula is certified if its constants follow from the built-in assumptions that a
+ * scenario satisfies. E[|g|^2] <= a*|∇f|^2 + b has two terms. One is tight on a problem that needs it, up to a constant
+ * factor.
+ */
 export function untestedTightness(underTest: TheoremUnderTest, pool: readonly LabeledTestCase[]): string | undefined {
   const { library, theorem, id } = underTest;
   if (theorem.problem) return undefined;

@@ -165,14 +165,15 @@ function decideOverBudget(
   const isOpen = suspects.some((suspect) => !isConfirmed(suspect) && isRepeated(suspect));
   if (mode === 'probability' || isOpen) return { outcome: 'unknown', reason: OVER_BUDGET };
   const records = suspects.map(({ record }) => record);
-  // The data is exact, or high precision would have refused it. A late excess may be a millionth of the initial gap.
+  // Discard only what rounding explains, and not the usual margin of 1e-6 for inexact data. The data is exact, or high
+  // precision would have refused it, and a real late excess may be a millionth of the initial gap.
   const decision = decideInFloat64(runner, claim, records, mode, new UnsupportedError(OVER_BUDGET), ACCUMULATED_ERROR);
   return decision.outcome === 'violated' ? { outcome: 'unknown', reason: OVER_BUDGET } : decision;
 }
 
 /**
  * Repeats comparisons of one run with more and more digits, until one is confirmed or none is left. A counterexample
- * has finite sides, and an excess that is the same at two higher precisions. Overflow in float64 is decided here too,
+ * has finite sides, and the same excess in three of these arithmetics. Overflow in float64 is decided here too,
  * since these arithmetics have exponents up to 9e15.
  */
 function decideExcess(runner: TestRunner, claim: Claim, all: readonly Suspect[], mode: ComparisonMode): Decision {
@@ -209,8 +210,8 @@ function decideExcess(runner: TestRunner, claim: Claim, all: readonly Suspect[],
 }
 
 /**
- * Directed rounding would decide `eta*L <= 1` at eta = 1/L by its direction; the snapping arithmetics check such
- * conditions.
+ * Drops the conditions that do not depend on the run, such as eta*L <= 1. At eta = 1/L, rounding up or down would
+ * decide them, so only the arithmetics that snap nearly equal numbers together test them.
  */
 const withoutFixedConditions = (runner: TestRunner, claim: Claim): Claim =>
   withConditions(claim, (condition) => dependsOnRun(runner, condition));
@@ -446,7 +447,8 @@ function decideInFloat64(
   // Discard the excesses that rounding, a barely true condition or inexact data can explain.
   const exceeds = (record: ComparisonRecord): boolean => record.comparison.outcome !== 'holds' && !isNegligible(record);
   let exceeding = records.filter(exceeds);
-  // The iterates of a solver may have been inferred from its gradients. It returns those that are selected.
+  // If a solver returns only its last iterate, the earlier ones were inferred from the points of its gradients. With
+  // `only`, it is run again up to each of these iterations, so that the comparison uses what it really returns.
   if (exceeding.length > 0 && underTest.theorem.method?.external?.infersIterates?.())
     exceeding = comparisonRecords(runner, claim, entry, { run, mode, only: exceeding }).filter(exceeds);
   // No rounding error excuses a solver that returns NaN.
@@ -476,7 +478,8 @@ const LARGEST_ROOT = 1e150;
 
 /**
  * Returns a test of whether an excess is within the float64 error on the scale of a run, however large its ratio is.
- * Once the run has diverged to the end of the range of float64, so is a NaN, or an overflow next to a huge bound.
+ * After the left side has reached 1e150, two more excesses are negligible: one that is NaN, and an infinite one over a
+ * bound that is itself that large.
  */
 function negligibleExcessTest(
   runner: TestRunner,

@@ -12,7 +12,10 @@ import { JITTER } from '../../../model/simulation/tolerances.ts';
 import { stream } from '../../../numerics/random.ts';
 import { type Comparing, type Doubt, EXPLAINED } from './doubt.ts';
 
-/** A rounding error reappears with about the same size and sign in roughly one of five perturbed runs. */
+/**
+ * The number of perturbed runs. A rounding error reappears with about the same size and sign in roughly one run of
+ * five, and so in all four with a probability near 1/600.
+ */
 const PERTURBATIONS = 4;
 /** Two excesses are similar if each is at least this fraction of the other. */
 const MIN_RATIO = 0.5;

@@ -43,10 +43,10 @@ const CLEAR = 1.05;
 /** The repeated runs may change a real excess by this fraction. */
 const SAME_EXCESS = 0.05;
 const REPETITIONS = 4;
-/** It keeps all curvatures, and adds no rounding error. */
+/** Scales x by 2^30 and f by 2^60, so that L and mu do not change. Powers of 2 add no rounding error. */
 const ENLARGEMENT: Similarity = { value: 2 ** 60, length: 2 ** 30 };
 
-/** Objects to all comparisons but the first whose excess is shown to be the solver's own. */
+/** Keeps at most one comparison: the first whose excess stays the same with larger rounding errors. */
 export const solverRounding: Doubt = {
   about: 'small excess of a solver',
   examine(comparing, records) {
@@ -115,6 +115,7 @@ function precisely(objective: Objective): Objective {
     f!.gradient(Array.from(x, A.of), precise);
     out.set(precise.map(A.toNumber));
   }
+  // With `ridges`, a faster evaluator in float64 would be used in place of these functions.
   return { ...objective, ridges: undefined, float64: () => ({ value, gradient }) };
 }
 
@@ -188,12 +189,14 @@ function withAmplifiedRounding(method: Method, repetition: number): Method {
         hasMoved = wasKnown && floatsOf(x).some((entry, j) => entry !== previous[j]);
         wasKnown = inner.rowState?.() !== ROW_STATES.unknown;
         previous.set(floatsOf(x));
+        // Under momentum, each of the k errors so far acts on up to k later steps. So they can add up to k^2.
         const ulps = AMPLIFIED_ULPS.ofOracle + AMPLIFIED_ULPS.ofIterate * (k + 1) ** 2;
         blur(x, ulps * external.spacing(), EXTERNAL_ULPS * external.spacing() * sizeOfStart);
       },
       rowState: () => (hasMoved ? inner.rowState?.() : ROW_STATES.unknown),
     };
   };
+  // Each run needs its own amplified oracles, so none is batched. Nor do these runs add to the report on the solver.
   const unbatched = Object.assign(Object.create(external), { together: () => undefined, excused: undefined });
   return Object.create(method, { init: { value: init }, external: { value: unbatched } });
 }

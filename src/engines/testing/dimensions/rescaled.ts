@@ -10,7 +10,12 @@ import type { TestCase } from '../../../model/simulation/setup/testCase.ts';
 import type { TheoremUnderTest } from '../../../model/simulation/setup/theoremUnderTest.ts';
 import { symbolDimensions } from './units.ts';
 
-/** Returns a test case in other units, and the change that its problem needs. */
+/**
+ * Multiplies lengths by a = `by.length` and values by b = `by.value`, so that f becomes b*f(x/a). Each symbol changes
+ * with its unit: L by b/a^2, and a step size by a^2/b. A claim with correct units keeps its ratio.
+ *
+ * @returns The test case with the new parameters, and a `transform` to apply to the setup of its problem.
+ */
 export function rescaled(underTest: TheoremUnderTest, { instance, parameters }: TestCase, by: Similarity) {
   const dimensions = symbolDimensions(underTest);
   const testCase: TestCase = {

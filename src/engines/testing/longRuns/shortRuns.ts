@@ -1,10 +1,14 @@
 /**
- * Screens a few steps from the minimizer, where only the noise term of a bound remains, over all sample paths.
+ * Runs a few steps from the minimizer, and computes expectations and probabilities exactly, over all sample paths.
  *
- * The floor eta*L*sigma2/2 in place of eta*sigma2/2 fails only for a small L, and a bound on E_k[...] may fail only
- * after one unlucky history. The long runs have L near 1 and average over histories, and random starts hide the floor.
- * A factor log(1/delta) from a bounded variance fails only for a spike whose probability is just above a small delta,
- * which a few sampled runs never see.
+ * At x_0 = x*, only the noise term of a bound remains. Take SGD with eta = 1/L, whose gap after one step from there can
+ * be sigma2/(2L) = eta*sigma2/2. The false floor eta*L*sigma2/2 is smaller only if L < 1. The long runs miss that,
+ * since their L is near 1, and from a random start the term of the initial gap hides it.
+ *
+ * All sample paths also show two errors that a few sampled runs do not:
+ *
+ * - A bound on the conditional expectation E_k[...] that fails after one unlucky history only.
+ * - A factor log(1/delta) from a bounded variance, which fails for a spike whose probability is just above delta.
  */
 
 import { abortingAfter, countWork, mapWithinBudget, WORK_PER_TEST_CASE, workLeft } from '../../../common/work.ts';
@@ -23,9 +27,11 @@ import { TinyProblems } from './tinyProblems.ts';
 
 /** All sample paths of this many iterations can be enumerated. */
 const STEPS = { ordinary: 4, nearLimit: 2 };
+/** The number of independent draws before the local search. */
 const DRAWS = 48;
 /** Near a limit, this many neighbors of the best test case follow the draws. */
 const NEIGHBORS = 200;
+/** How near to a limit a thorough search goes, as in 1/(1 - beta) = 2048. */
 const DEPTH = 2048;
 const MODES: Partial<Record<string, ComparisonMode>> = {
   'in-expectation': 'expectation',

@@ -51,10 +51,12 @@ const GROWTH = 1.4;
 const LEADER_RUNS = 12;
 /** Near a limit, a run with four times the work ranks higher only if its ratio is larger by 23%. */
 const COST_EXPONENT = 0.15;
-/** Smaller excesses are left to the other searches, since they would need too many long runs. */
-const CLEAR_EXCESS = 1.1;
+/**
+ * The least measured/bound of a suspect. A smaller one would need too many long runs, and is left to other searches.
+ */
+const CLEAR_RATIO = 1.1;
 /** A suspect is shortened as long as measured/bound stays above this, or hardly falls. */
-const LARGE_EXCESS = 4;
+const LARGE_RATIO = 4;
 /** Below this ratio, a run from the minimizer has moved by rounding errors only. */
 const AT_REST = 1e-9;
 /** The number of test cases in each group that get neighbors. */
@@ -64,10 +66,10 @@ const SHORTENING = { attempts: 100, runs: 30, work: 0.5 * WORK_PER_SECOND };
 /** A run with less work is confirmed in a fraction of a second. */
 const CHEAP_RUN = 50_000;
 /**
- * A longer run is shortened down to this excess. Its confirmation takes seconds, mostly for repetitions with more
+ * A longer run is shortened down to this ratio. Its confirmation takes seconds, mostly for repetitions with more
  * digits whose number does not depend on the excess.
  */
-const COSTLY_RUN = { work: 10 * CHEAP_RUN, excess: 1.5 };
+const COSTLY_RUN = { work: 10 * CHEAP_RUN, ratio: 1.5 };
 /** The number of runs that may go into raising a smaller excess of such a run. */
 const SHARPENING_RUNS = 250;
 const WORK_PER_DRAW = 60_000;
@@ -118,7 +120,8 @@ export const raceOnHorizons: Screening = (underTest, claims, options) => {
 };
 
 /**
- * Most scenarios have no scales. This race moves each of their fields, such as the rank or the shift of a component.
+ * Searches over the fields of a scenario, which are the numbers that its generator draws, such as the rank of a matrix.
+ * The other races set only scales, such as the condition number, and most scenarios declare none.
  */
 export const raceOnFields: Screening = (underTest, claims, options) =>
   new Race(underTest, claims, new TinyProblems(underTest, claims, 'fields'), options, workLeft()).climbFirst();
@@ -138,7 +141,7 @@ export function limitsInParts(
   }));
 }
 
-/** A brief search enlarges only the sizes. */
+/** Runs one race for each limit. A brief search takes only the limits in which a size grows, such as the dimension. */
 export const raceToLimits: Screening = (underTest, claims, options) => {
   if (underTest.theorem.computation) return [];
   const { isThorough } = options.effort;
@@ -298,8 +301,9 @@ class Race {
   }
 
   /**
-   * Climbs at each depth of a limit, from the best test cases of the last. A growing ratio earns work, however small it
-   * is.
+   * Runs a local search at each depth of a limit, such as 1/(1 - beta) = 32, 128 and 512, from the best test cases of
+   * the previous depth. A thorough search gives extra work to a group whose ratio has grown by the factor `GROWTH`,
+   * however small that ratio is.
    */
   follow({ parameter }: Limit): Trial[] {
     const [first, ...later] = this.source.horizons;
@@ -333,7 +337,10 @@ class Race {
     return contestants;
   }
 
-  /** Adds neighbors of the leaders. A random leader runs again each time, since one lucky run would keep it ahead. */
+  /**
+   * Adds neighbors of the best test case in each group. If that has noise, it is also run again, up to `LEADER_RUNS`
+   * times, so that one lucky run cannot keep it ahead.
+   */
   private climb(contestants: Contestant[], depth: number, work: number, groups = this.groups()): void {
     const advance = (group: Group): boolean => {
       const [leader] = rank(contestants, group, true);
@@ -428,7 +435,7 @@ class Race {
 
   private examine(contestant: Contestant): void {
     for (const claim of this.openClaims)
-      if (this.screen.exceeds(contestant.trial, claim, CLEAR_EXCESS, this.workLeft() / 2))
+      if (this.screen.exceeds(contestant.trial, claim, CLEAR_RATIO, this.workLeft() / 2))
         this.report(contestant, claim);
   }
 
@@ -453,7 +460,7 @@ class Race {
     if (!this.isCostly(suspect) || suspect.trial.ratios.length === 1) return suspect;
     const end = workDone() + Math.min(SHARPENING_RUNS * suspect.trial.work, workLeft() / 4);
     let best = suspect;
-    while (workDone() < end && meanRatio(best.trial, claim) < COSTLY_RUN.excess) {
+    while (workDone() < end && meanRatio(best.trial, claim) < COSTLY_RUN.ratio) {
       const positions = movePositions(best.positions, this.random);
       const neighbor = this.build(positions, suspect.horizon);
       const isNew = neighbor && JSON.stringify(neighbor) !== JSON.stringify(best.trial.testCase);
@@ -466,13 +473,13 @@ class Race {
 
   /** Halves the horizon while the excess stays large, since a run in high precision is hundreds of times slower. */
   private shorten(suspect: Contestant, claim: number): Contestant {
-    const threshold = Math.max(CLEAR_EXCESS, Math.min(LARGE_EXCESS, pow(meanRatio(suspect.trial, claim), 0.7)));
+    const threshold = Math.max(CLEAR_RATIO, Math.min(LARGE_RATIO, pow(meanRatio(suspect.trial, claim), 0.7)));
     let shortest = suspect;
     for (;;) {
       const half = this.halve(
         shortest,
         claim,
-        this.isCostly(shortest) ? Math.min(threshold, COSTLY_RUN.excess) : threshold,
+        this.isCostly(shortest) ? Math.min(threshold, COSTLY_RUN.ratio) : threshold,
       );
       if (!half) return shortest;
       shortest = half;

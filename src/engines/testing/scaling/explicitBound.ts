@@ -62,9 +62,9 @@ const OF_SOLVER = {
  * the bound goes to the statistical test, even if its interval includes the bound.
  */
 const SUSPECT_MEAN = 1.75;
-/** A run with an excess is shortened to this size, as long as its ratio stays above `CLEAR_EXCESS`. */
+/** A run with an excess is shortened to this size, as long as its ratio stays above `CLEAR_RATIO`. */
 const SHORT_RUN = 256;
-const CLEAR_EXCESS = 1.001;
+const CLEAR_RATIO = 1.001;
 /** The number of problems that are tried in place of one whose excess needs a long run. */
 const NEIGHBORS = 32;
 /** A ratio above this fraction of the maximum ties with it. */
@@ -249,7 +249,7 @@ class ExplicitBoundTest {
    */
   private shortened(excess: Measurement): Measurement {
     if (this.search.meter.isRandom) return excess;
-    const clear = Math.min(CLEAR_EXCESS, (1 + excess.overall) / 2);
+    const clear = Math.min(CLEAR_RATIO, (1 + excess.overall) / 2);
     let shortest = excess;
     for (const key of [HORIZON, 'dimension'].filter((name) => name in excess.point.logs))
       while (shortest.size > SHORT_RUN) {

@@ -45,7 +45,10 @@ const operatorsIn = (roots: readonly Node[]): string[] =>
     .flatMap((node) => (node.kind === 'call' ? [node.callee.name, ...proximalNames(node)] : []))
     .filter(isOperator);
 
-/** The engines call a map with a fixed point T, and a single operator with a zero A. */
+/**
+ * Finds the author's letter for a single operator. The engines use the name T for a map whose fixed point is sought,
+ * and A for an operator whose zero is sought.
+ */
 function operatorRole({ lines, claims, formulas, assumptions, relations, declared }: ParsedTheorem): Partial<Notation> {
   const properties = assumptions.filter((assumption) => typeof assumption !== 'string');
   const [name] = operatorsIn(lines.nodes);

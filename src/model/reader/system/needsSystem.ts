@@ -122,6 +122,14 @@ const hasOracle = (left: Node, relations: readonly Relation[]): boolean =>
     (node) => node.kind === 'call' && node.callee.name === 'f' && node.callee.subscripts.length + node.args.length > 1,
   );
 
+/**
+ * Looks for a line with more indices than an update rule can have. An index is stepped if a left side increases it.
+ *
+ *     y_{i,r,j+1} = ...                      three indices
+ *     x_{k+1}^s = ...                        a second index above a stepped one
+ *     x_{k+1,j} = x_{k,j} - eta*∇_j f(x_k)   an index of a coordinate
+ *     y_{s,t+1} = ...; x_{s+1} = ...         two stepped indices, so two loops
+ */
 function findSeveralIndices(lines: readonly Relation[]): Located | undefined {
   const stepped = steppedSymbols(lines);
   const isStepped = (script: Node): boolean => stepped.includes(offsetOf(script)?.symbol ?? '');
@@ -259,10 +267,12 @@ function findMatrix(method: readonly Relation[], where: readonly Relation[], has
     ...products.flatMap((factors) => factors.slice(0, -1)),
     ...divisors.map(({ operand }) => operand),
   ].flatMap(inside);
-  const isHessian = (node: Node): boolean =>
+  // An update rule has only the product ∇²f(x)*v and its inverse. This matches any other Hessian, such as ∇²f_i(x).
+  const isOtherHessian = (node: Node): boolean =>
     node.kind === 'derivative' &&
     node.order === 2 &&
     (node.callee.subscripts.length + node.args.length > 1 || !beforeVectors.includes(node));
+  // An outer product, such as g*g'.
   const isOuter = (factors: readonly Node[]): boolean =>
     factors.at(-1)!.kind === 'prime' && ofMethod.includes(factors[0]);
   const isDeclared = (relation: Relation): boolean =>
@@ -280,7 +290,7 @@ function findMatrix(method: readonly Relation[], where: readonly Relation[], has
     !all.flatMap(sidesOf).some((side) => bareName(side) === node.callee.name) &&
     !isDefined(node.callee.name);
   return (
-    nodes.find(isHessian) ??
+    nodes.find(isOtherHessian) ??
     products.find(isOuter)?.at(-1) ??
     ofMethod.find(isOfMatrix) ??
     all.find(isDeclared) ??

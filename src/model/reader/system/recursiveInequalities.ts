@@ -1,6 +1,10 @@
 /**
- * Reads `a_{k+1} <= F(a_k)` as a line that chooses a_{k+1} in an interval, and the initial values that only have
- * limits.
+ * Reads a sequence of numbers that is given by inequalities, as in the lemmas of Chung and of Robbins and Siegmund.
+ *
+ *     a_{k+1} <= (1 - c)*a_k + b, a_k >= 0    becomes    choose any a_{k+1} in [0, (1 - c)*a_k + b]
+ *
+ * A bound on the general term, here a_k >= 0, also holds for the initial value. If a_0 has bounds but no value, it
+ * becomes a parameter. In the names of this file, a limit is such an upper or lower bound, and never lim.
  */
 
 import { maxOf } from '../../../common/arrays.ts';
@@ -182,6 +186,7 @@ function limitGivenStarts(text: SystemText, state: Sequence, first: number, limi
     const term = numberedTerm(line.left);
     return term?.name === state.name && line.kind === 'equation' ? { line, index: term.index } : [];
   });
+  // The rule for a_{k+1} with k >= 1 first reads a_1, so the given values must reach that index. A lone a_0 does not.
   const last = first + state.offset - 1;
   const early = starts.find(({ index }) => index <= last - starts.length);
   if (early && state.rule.kind === 'draw')
