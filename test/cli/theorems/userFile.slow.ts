@@ -19,7 +19,7 @@ import {
 const SCENARIO = `
 import { scenario } from 'boundlab';
 import { list, positive, real, record, diagonalQuadratic } from 'boundlab/functions';
-const steepValley = scenario({
+export const steepValley = scenario({
   title: 'steep',
   satisfies: ['strongly-convex(mu)', 'smooth(L)', 'minimizer', 'quadratic'],
   instance: record({ curvature: positive(0.1, 10), start: list('d', real(-5, 5)) }, { d: [2, 2] }),
