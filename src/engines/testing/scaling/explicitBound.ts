@@ -45,8 +45,8 @@ const JUMPS = [8, 11];
 const FARTHEST_LEVEL = maxOf(JUMPS);
 /** The largest size of a blind run: one that is made although the ratio has not risen in its direction. */
 const LONGEST_BLIND_RUN = 2 ** 13;
-/** The budget of a probe. Sizes are measured, so 2^18 iterations have a size slightly above 2^18, and need a margin. */
-const BUDGET = { work: 1e5, longestRun: 1.1 * 2 ** 18, remeasuring: 2 ** 15, remeasuredFrom: 1 };
+/** The budget of a probe. */
+const BUDGET = { work: 1e5, longestRun: 2 ** 18, remeasuring: 2 ** 15, remeasuredFrom: 1 };
 /** Rare events need many runs of each test case. */
 const RARE_WORK = 6e5;
 /**

@@ -20,6 +20,11 @@ export const WORK_PER_ITERATION = 50;
 /** Starting a run takes about as long as this many iterations. */
 export const START = 32;
 const PILOT = { horizons: [4, 12], work: 0.05 * WORK_PER_SECOND };
+/**
+ * An iteration up to this multiple of the cheapest one counts as equally cheap. The limits on sizes and the horizons
+ * are both powers of two, so a measured factor of 1.002 would put a run of 2^18 iterations above the limit 2^18.
+ */
+const AS_CHEAP = 1.1;
 /** The limit on the numbers that describe a problem. Allocating them is not counted as work. */
 const MAX_ENTRIES = 2 ** 17;
 /**
@@ -53,7 +58,10 @@ export class RunSizes {
     const components = space.scaleAt(point, 'components');
     const weights = point.family.parts.some(([axis]) => axis === 'network') ? components ** 2 : 0;
     if (dimension * components + weights > MAX_ENTRIES) return Infinity;
-    if (!this.isOfCode()) return T * Math.max(1, this.rateAt(point) / this.unit);
+    if (!this.isOfCode()) {
+      const factor = this.rateAt(point) / this.unit;
+      return T * (factor > AS_CHEAP ? factor : 1);
+    }
     const ofVector = Math.max(1, Math.min(dimension / 4, 16 + dimension / 64));
     return dimension > SOLVER_DIMENSION ? Infinity : T * ofVector * Math.max(1, components / 4);
   }
