@@ -209,6 +209,7 @@ class ExplicitBoundTest {
 
   /** Moves one coordinate as far as a blind run allows, and then further while the ratio may reach the bound. */
   private moveFar(start: Measurement, direction: Direction): void {
+    if (this.excess || isOutOfWork()) return;
     const { sizes, meter } = this.search;
     // A random method needs at least 4 runs of each point, and 16 of one that seems to exceed the bound.
     const [runs, mostRuns] = meter.isRandom ? [4, 16] : [1, 1];

@@ -121,15 +121,11 @@ export class ProfileSearch {
     const visited = new Set<string>();
     const end = workDone() + budget.work * WORK_PER_ITERATION;
     const evaluate = (point: Point): void => {
-      const size = this.sizes.at(point);
       const key = JSON.stringify([families.indexOf(point.family), point.logs, point.data]);
-      if (
-        size > budget.longestRun / (this.meter.isRandom ? 4 : 1) ||
-        visited.has(key) ||
-        !families.includes(point.family) ||
-        isOutOfWork()
-      )
-        return;
+      // The prediction of a size may need runs of its own, so it comes last.
+      if (visited.has(key) || !families.includes(point.family) || isOutOfWork()) return;
+      const size = this.sizes.at(point);
+      if (size > budget.longestRun / (this.meter.isRandom ? 4 : 1)) return;
       visited.add(key);
       const measured = this.measure(point, profile.term, 'search', searchRuns(size, budget));
       if (measured) found.push(measured);
