@@ -192,7 +192,8 @@ describe.skipIf(!browser)('the page of the stored survey', () => {
     await page.locator('#find[aria-busy=false] .theorems').waitFor();
     expect(await page.locator('#find .method-links a').allTextContents()).toContain('Adam');
     await go('#/search?q=generalization');
-    const links = () => page.locator('#find .theorems a').evaluateAll((all) => all.map((a) => a.getAttribute('href')));
+    const links = () =>
+      page.locator('#find .theorems a').evaluateAll((all) => all.map((a) => a.getAttribute('href')!.split('?')[0]));
     await soon(textOf('#find .method-links, #find [role=status]')).not.toContain('Adam');
     if (await page.locator('#find .more').count()) await page.locator('#find .more button').click();
     const column = listCells(rows).filter(({ setting }) => setting === 'generalization');

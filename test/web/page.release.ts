@@ -320,13 +320,11 @@ describe.skipIf(!browser)('the acceptance criteria of the page', () => {
   it('6. finds theorems by formulas and mistyped names, and the nearest where nothing is found', async () => {
     await open('#/search?q=x');
     const first = page.locator('#find table .name').first();
-    for (const [typed, summary] of [
-      ['L D^2/(2k)', HEADLINE],
-      ['hevy ball', theorems[QUERIES['hevy ball']].title],
-    ]) {
-      await page.getByRole('searchbox').fill(typed);
-      await soon(() => first.textContent()).toBe(summary);
-    }
+    await page.getByRole('searchbox').fill('L D^2/(2k)');
+    await soon(() => first.textContent()).toBe(HEADLINE);
+    // The seed decides which further theorems on this method the page has.
+    await page.getByRole('searchbox').fill('hevy ball');
+    await soon(() => first.textContent()).toMatch(/^Heavy ball/);
     await page.getByRole('searchbox').fill('xyzzy');
     await soon(() => page.locator('#find [role=status]').textContent()).toContain('The closest are');
     expect(await page.locator('#find table .name').count()).toBe(3);

@@ -191,15 +191,14 @@ describe.skipIf(!browser)('the states of a cell', () => {
 
   it('has a large figure of the scaling cell on the page of its method', async () => {
     await open('states.html', '#/survey/al-dsgd');
-    expect(await page.locator('.curves > svg').first().getAttribute('aria-label')).toContain(
-      'against weight of the leader',
-    );
-    await open('states.html');
+    await page.locator('.row-theorems').waitFor();
+    expect(await page.locator('.curves > svg[aria-label*="against weight of the leader"]').count()).toBe(1);
   });
 
   it('names the failed rows at the top, and counts no failed cell in its conclusions', async () => {
+    await open('states.html');
     expect(await textOf('.warning')).toMatch(/^Failed: GD; AdaGrad\. Inconclusive: Newton\./);
-    expect(await textOf('.conclusions')).toMatch(/Nearly attained: \d+ of 12 upper bounds/);
+    expect(await textOf('.conclusions')).toMatch(/Nearly attained: \d+ of 11 upper bounds/);
   });
 
   it('has on the page of a cell the remarks for which the cell has no room', async () => {

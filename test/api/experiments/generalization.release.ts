@@ -128,7 +128,9 @@ describe('the survey', () => {
     (cell) => {
       const { points } = runExperiment(cellExperiment(cell), {});
       expect(points.length).toBeGreaterThanOrEqual(4);
-      for (const { measured, bound } of points) expect(measured).toBeLessThan(bound!);
+      // A counterexample has a lower bound.
+      const side = cell.order === 'can fail' ? 1 : -1;
+      for (const { measured, bound } of points) expect(Math.sign(measured - bound!)).toBe(side);
     },
   );
 

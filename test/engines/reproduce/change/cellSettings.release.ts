@@ -53,6 +53,7 @@ const INERT: Readonly<Record<string, string>> = {
   'sgd:non-convex': 'c',
   // The first trial of each line search passes Armijo's test.
   'l-bfgs:strongly-convex': 'c',
+  'l-bfgs:generalization': 'c',
   // On a quadratic with exact line search, every memory gives the iterates of conjugate gradients.
   'l-bfgs:scaling': 'm',
   // M exact gradients are added, with the step size 1/M.
