@@ -12,7 +12,7 @@ import { byTier, oneIn, SEED } from '../../support/tiers.ts';
 import { combination } from './combinations.ts';
 
 /** A multiplier for the number of runs, and the seed. */
-const TIMES = byTier({ gate: 1, release: 30 });
+const TIMES = byTier({ gate: 1, robustness: 30 });
 
 /** Describes the infeasible runs among the first ones at a horizon. */
 function infeasibleRuns(
