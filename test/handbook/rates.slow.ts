@@ -2,8 +2,9 @@
 
 import { describe, expect, it } from 'vitest';
 import { isCellName } from '../../src/api/experiments/cells.ts';
-import { reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.ts';
+import { listExperiments, reproduceTheorem } from '../../src/api/experiments/reproduceTheorem.ts';
 import { selectRows, surveyRows } from '../../src/api/survey/rows.ts';
+import { theoremUnderTest } from '../../src/model/simulation/setup/theoremUnderTest.ts';
 import { isMovedToData, storedRates } from '../../src/web/data/storedRates.ts';
 import { cellRates } from '../../src/web/data/survey.ts';
 import { library } from '../support/library.ts';
@@ -39,6 +40,18 @@ it('stores a figure for each further sweep of a row, and for each central result
 it('leaves the rates of the cells to the results of the survey', () => {
   expect(stored.filter(({ experiment }) => isCellName(experiment)).map(({ id }) => id)).toEqual([]);
 });
+
+// These runs take minutes, so only the robustness suite repeats one. The page prints its name in a command.
+it.each(storedRates.filter((rate) => isMovedToData(rate, library)))(
+  'stores a current experiment of $id for the model $data.model',
+  ({ id, experiment, claimIndex }) => {
+    const theorem = library.theorems[id];
+    const [{ name, read }] = listExperiments(theorem);
+    const { claim } = read!(theoremUnderTest(id, theorem, library));
+    const current = { experiment: name, claimIndex: theorem.claims.indexOf(claim) };
+    expect({ experiment, claimIndex }, 'Run npm run update -- fashion-mnist.').toEqual(current);
+  },
+);
 
 describe.each(selected)('experiment $experiment of $id', { timeout: 600_000 }, ({ id, experiment }) => {
   it('reproduces its rate and its stored figure', () => {
