@@ -60,9 +60,12 @@ import { breaksDownLate } from './notFinite.ts';
 export const PRECISE_DIGITS = 60;
 
 /**
- * The arithmetics in which a comparison is repeated. Any three consecutive ones round up, round down, and snap, and the
- * first two kinds are stochastic. A value within rounding of a jump, or a lost term, therefore changes one of the
- * results.
+ * The arithmetics in which a comparison is repeated. Any three consecutive ones are of three kinds.
+ *
+ * One that "snaps" takes a value within rounding of a jump to be at the jump, so that 3*(1/3) >= 1 is true and
+ * floor(3*(1/3)) is 1. The other two round up and down, and add a pseudorandom error to each inexact operation. If an
+ * excess depends on which side of a jump a rounding error falls, or on a term that is lost as in (1 + 1e-500) - 1, the
+ * three results differ, and the excess is not confirmed.
  */
 const ARITHMETICS = [
   { precision: '60 digits, snapped', digits: PRECISE_DIGITS, snaps: true },
@@ -148,8 +151,11 @@ const OVER_BUDGET =
   'repeating the run in high precision needs more work than the budget has; a higher --level has more';
 
 /**
- * Decides from the runs that were finished within the budget. Float64 can still show that an excess is rounding, unless
- * high precision has repeated it. Float64 does not refute a claim that more work could decide.
+ * Decides an excess when the budget ends before all repetitions in high precision are done.
+ *
+ * A comparison on which three arithmetics agree already is decided as usual. For the others only float64 is left. It
+ * may show that an excess is a rounding error, unless a precise run has found the same excess. It never gives
+ * `violated`, since a higher level could settle the question: the outcome is then 'unknown'.
  */
 function decideOverBudget(
   runner: TestRunner,
@@ -157,7 +163,7 @@ function decideOverBudget(
   suspects: readonly Suspect[],
   mode: ComparisonMode,
 ): Decision {
-  // The final checks cost less than the runs that are done.
+  // The doubts cost less than the runs that are done, so they are applied although the budget is spent.
   const confirmed = suspects.filter(isConfirmed);
   const ofConfirmed = confirmed.length > 0 ? decideConfirmed(runner, claim, confirmed, mode) : undefined;
   if (ofConfirmed && ofConfirmed.outcome !== 'holds') return ofConfirmed;

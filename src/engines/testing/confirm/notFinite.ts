@@ -22,7 +22,8 @@ export function breaksDownLate({ is }: Claim, run: readonly ComparisonRecord[]):
   const first = run.findIndex(({ comparison }) => comparison.outcome === 'undefined');
   if (first < 0) return false;
   const { left, right } = run[first].comparison;
-  // An upper bound claims that its left side stays finite, and an infinite bound claims nothing else.
+  // Such a run is not discarded if the claim is about being finite: `gap <= 5` fails when the gap overflows, and a
+  // bound that has overflowed needs more digits to be compared.
   const isAboutFiniteness = (left === Infinity && is !== '>=') || Math.abs(right) === Infinity;
   const hasHeld = run.slice(0, first).some(({ comparison, at }) => comparison.outcome === 'holds' && (at.k ?? 0) > 0);
   return hasHeld && !isAboutFiniteness;

@@ -23,16 +23,17 @@ import type { Positions } from './source.ts';
 
 type Values = Readonly<Record<string, number>>;
 
-/** The position of a parameter then selects a factor between the inverse of this number and itself. */
+/** The search may still vary each parameter, between its best value divided and multiplied by this factor. */
 const SPREAD = 2;
 /** Beyond this factor from the given value, a bound has no minimum. */
 const FARTHEST = 1e9;
 
 /**
- * Returns the test case with such parameters, as far as the bound has a minimum. It may violate a hypothesis. Returns
- * undefined if the noise has a term in the bound that is less than half of it.
+ * Returns the test case with the parameters that minimize the bound, where it has a minimum. For the bound above, that
+ * is eta = sqrt(2*Delta/(L*T)). The result may violate a hypothesis. It is undefined if the bound has a term for the
+ * noise that makes up less than half of it, since a wrong factor of that term would stay hidden.
  *
- * @param underTest - Its ranges are the hypotheses.
+ * @param underTest - The theorem with its hypotheses in place of its test ranges.
  */
 export function withBalancedBound(
   underTest: TheoremUnderTest,

@@ -66,8 +66,8 @@ const SHORTENING = { attempts: 100, runs: 30, work: 0.5 * WORK_PER_SECOND };
 /** A run with less work is confirmed in a fraction of a second. */
 const CHEAP_RUN = 50_000;
 /**
- * A longer run is shortened down to this ratio. Its confirmation takes seconds, mostly for repetitions with more
- * digits whose number does not depend on the excess.
+ * A suspect whose run takes more than `work` is shortened even if its ratio falls, down to `ratio`. High precision
+ * confirms the ratio 1.5 with as many repetitions as the ratio 4, so halving the horizon halves the time.
  */
 const COSTLY_RUN = { work: 10 * CHEAP_RUN, ratio: 1.5 };
 /** The number of runs that may go into raising a smaller excess of such a run. */
@@ -176,7 +176,7 @@ interface Contestant {
   /** The horizon for which the source built the test case, which may stop earlier. */
   readonly horizon: number;
   readonly trial: Trial;
-  /** Divides the score near a limit, where the runs differ much in their work. */
+  /** Near a limit the score is divided by this power of the run's work (`COST_EXPONENT`), which favors cheap runs. */
   readonly penalty: number;
 }
 
@@ -202,7 +202,8 @@ function regimeOf({ isAtMinimizer, isRandom }: Trial): Group['regime'] {
 
 /** Sorts the members of a group, the most promising first. Runs that rest at the minimizer are left out. */
 function rank(contestants: readonly Contestant[], { claim, regime }: Group, isNearLimit = false): Contestant[] {
-  // A tiny step size attains many bounds, because nothing moves. Only a ratio that rises can exceed them.
+  // With a tiny step size nothing moves, so `gap_k <= gap_0` has a ratio near 1 that never exceeds 1. A run from
+  // elsewhere than the minimizer is therefore ranked by how much its ratio has risen, and not by the ratio itself.
   const score = ({ trial, penalty }: Contestant): number => {
     if (!regime) return laterRatio(trial, claim);
     if (!isNearLimit) return regime === 'transient' ? trial.rises[claim] : meanRatio(trial, claim);

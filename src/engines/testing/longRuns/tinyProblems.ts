@@ -67,7 +67,10 @@ const AT_MINIMIZER = { plain: 0.15, otherwise: 0.7 };
 const NEAR_MINIMIZER = [1e-4, 1e-2] as const;
 /** The properties of objectives whose parts pull against each other at the minimizer. */
 const WITH_PARTS = ['finite-sum', 'composite', 'constrained'];
-/** Powers of two divide the horizons, so a claim about the ends of rounds applies. */
+/**
+ * The values of an integer parameter, with repetitions for the likelier ones. A claim about Local SGD with H local
+ * steps may apply only if H divides k. The horizons are powers of two, so most values are too.
+ */
 const INTEGERS = [2, 2, 3, 4, 4, 8, 16, 32];
 /** An integer that is only a coefficient, such as a sample size N in a weight 1/N, costs no work. */
 const COEFFICIENTS = [2, 3, 4, 8, 32, 1024, 32_768, 1_048_576];
@@ -348,7 +351,10 @@ export class TinyProblems implements TestCaseSource {
     return slope.every((partial) => Math.abs(partial) < FLAT * (value(start) - problem.minimum!));
   }
 
-  /** A minimum over the iterations is 0 in a run from the minimizer, so a floor shows only from a point next to it. */
+  /**
+   * Returns the initial distance of a run that is meant to start at the minimizer. There `min_k |∇f(x_k)|^2` is 0 from
+   * k = 0 on, whatever the noise does later. Claims about such minima therefore start at a small positive distance.
+   */
   leastDistance(u: number): number {
     return this.hasOnlyMinima ? between(...NEAR_MINIMIZER, u) : 0;
   }

@@ -56,7 +56,10 @@ const mean = (values: readonly number[]): number => values.reduce((sum, x) => su
 
 export const meanRatio = ({ ratios }: Trial, claim: number): number => mean(ratios.map((run) => run[claim]));
 
-/** The same without the first of several runs, since a test case is run again only if that run was high. */
+/**
+ * The mean ratio without the first of several runs. A test case gets further runs only if its first one was high, so
+ * that run would bias the mean upward.
+ */
 export const laterRatio = ({ ratios }: Trial, claim: number): number =>
   mean(ratios.slice(ratios.length > 1 ? 1 : 0).map((run) => run[claim]));
 
@@ -163,7 +166,10 @@ export class Screen {
     return { early, late: this.isSampled(trial, claim) && late.length > 0 ? mean(late) : last };
   }
 
-  /** Returns measured/bound, extended to signed sides so that it stays linear in the left one. */
+  /**
+   * Returns 1 + excess/|bound|. That is measured/bound for a positive upper bound, and exceeds 1 exactly if the claim
+   * fails, whatever the signs. It is linear in the left side, so its mean over runs is the ratio of the mean.
+   */
   private ratioAt(claim: number, values: Parameters<Comparer['left']>[0]): number {
     const { toNumber } = floatField;
     const sides = this.comparers[claim];
@@ -173,7 +179,8 @@ export class Screen {
     const excess = (is === '<=' ? 1 : -1) * (toNumber(sides.left(values)) - bound);
     const ratio = (excess + Math.abs(bound)) / (Math.abs(bound) + NEGLIGIBLE);
     if (quantifier.kind !== 'with-probability') return Math.min(MAX_RATIO, ratio);
-    // The mean is then about the frequency of failures over its bound, and near misses break ties.
+    // For P[failure] <= delta, a run that fails counts 1/delta, so the mean over runs estimates P[failure]/delta. The
+    // others count a hundredth of their ratio, which ranks the test cases on which no run has failed yet.
     const delta = toNumber(compile(quantifier.delta, floatField)(values));
     return ratio > 1 ? Math.min(MAX_RATIO, 1 / delta) : ratio / MAX_RATIO;
   }

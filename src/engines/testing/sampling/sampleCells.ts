@@ -147,9 +147,11 @@ function differsFromFirstRun(
 }
 
 /**
- * A generalization gap without a declared range is cut off at minus the size of its upper bound. Raising the lowest
- * values can only count against that bound. An excess stays inconclusive, unless the values as measured are clearly
- * within it.
+ * Returns the value to which lower values of a sample are raised. The betting test needs a lower limit, but a
+ * generalization gap can be any negative number. So for E[genGap] <= b it gets max(genGap, -b).
+ *
+ * This raises the mean, so a pass is valid for the gap itself, and an excess is not. An excess leaves the claim
+ * inconclusive, unless the mean of the unchanged values is clearly within the bound.
  */
 function lowerCutoff(claim: Claim, size: number): number {
   const isGap = claim.is === '<=' && freeSymbols(claim.left).includes(generalizationGap.symbol);

@@ -165,8 +165,9 @@ function resultOfStates(cells: readonly Cell[], total: number, rho: number, isSe
   const order = Object.keys(STATES);
   const states = cells.map((cell) => ({ ...stateOf(cell, rho), entry: cell.entry }));
   const [{ state, reason }] = states.sort((a, b) => order.indexOf(a.state) - order.indexOf(b.state) || b.rank - a.rank);
-  // A search selects the test cases whose samples happen to miss a rare value. For those, a confidence interval on the
-  // wrong side of the bound is no evidence against the claim.
+  // Take a value that is -999 with probability 0.001, and 1 otherwise. Its mean is 0, but most samples of 100 runs have
+  // the mean 1. A search that maximizes sample means finds just such test cases. So on a selected one, a confidence
+  // interval on the wrong side of the bound is a sign of a heavy tail, and not of a false claim.
   const row = STATES[isSelected && state === 'adverse' ? 'heavy tail' : state];
   const holding = states.filter(({ state }) => state === 'holds').map(({ entry }) => entry);
   const discarded = holding.length < total ? { count: total - holding.length, total } : undefined;
@@ -266,7 +267,8 @@ function sampleUntilDecided(
 }
 
 /**
- * Tests whether too few comparisons are decided to discard the others, but `maxRuns` are predicted to decide enough.
+ * Tests whether more runs would let the claim hold. That takes a quarter of the cells (`MIN_RESOLVED_FRACTION`). If 2
+ * of 20 hold now, and 4 more are predicted to hold after `maxRuns` runs, those runs are worth making.
  */
 function needsRunsForQuorum(estimates: readonly (SampledMean | Tally)[], rho: number, maxRuns: number): boolean {
   const open = estimates.map((estimate) => estimate.assess(rho)).filter(({ reason }) => reason !== undefined);

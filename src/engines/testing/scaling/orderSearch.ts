@@ -52,9 +52,16 @@ const SHARE_OF_LEVEL = 0.4;
 const OF_CHECK = { aiming: 0.002, following: 0.2 };
 /** The fraction of the work for following rays that one run may use. */
 const LONGEST_RUN = { deterministic: 1 / 8, random: 1 / 160 };
-/** In the profile of a term, the other terms count this many times. Otherwise any of them could supply its ratio. */
+/**
+ * A bound a + b gets one profile for each term. That of a maximizes left/max(a, 8*b), so its maximum moves to the
+ * problems on which a dominates. With the weight 1, both profiles would find the same points.
+ */
 const OTHER_TERMS = 8;
-/** A ray must exceed the record by the first factor. At the second, it need not be followed further. */
+/**
+ * The record is the largest ratio that is established so far. A ray counts as growing only if it ends above `least`
+ * times the record, since a ratio below it may just be rising toward the true constant. At `enough` times the record,
+ * the ray is not followed further.
+ */
 const ABOVE_RECORD = { least: 1.5, enough: 1000 };
 /** A true bound is nearly at its constant after this many iterations, times the largest number in the theorem. */
 const SHORT_RUN = 32;
@@ -153,7 +160,10 @@ export class OrderSearch extends ProfileSearch implements Sampler {
     return direction.sign > 0 ? [Math.min(reach, high), high] : [low, Math.max(-reach, low)];
   }
 
-  /** Each point competes in all profiles in whose region it lies. Most of them cannot be found by a few draws. */
+  /**
+   * Returns the points that other profiles have measured, and that lie within the ranges of this one. A point with both
+   * a large T and a large L/mu serves the profiles of both, and the few draws of one profile would rarely find it.
+   */
   protected override knownPoints(profile: Profile, level: number): Measurement[] {
     const isInRegion = ({ point: { family, logs }, size }: Measurement): boolean =>
       profile.direction.key in logs &&
@@ -200,7 +210,8 @@ export class OrderSearch extends ProfileSearch implements Sampler {
   }
 
   /**
-   * The four profiles whose ratio would be largest if it rose twice more as it just did. Only the first may be flat.
+   * Selects up to four profiles from which a ray is aimed. They are ranked by the ratio that they would reach if the
+   * last rise happened twice more: the maxima 2 and 3 predict 3*1.5^2. All but the first must still be rising.
    */
   private candidates(): Profile[] {
     const ratio = ({ maxima }: Profile, index: number): number => {

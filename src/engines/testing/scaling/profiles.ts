@@ -17,7 +17,10 @@ import type { Ratio, RatioMeter, Runs } from './ratio.ts';
 import { RunSizes, START, WORK_PER_ITERATION } from './runSizes.ts';
 import { type Family, HORIZON, type Point, type ScalingSpace } from './space.ts';
 
-/** The last level that is searched globally. Beyond it, a search only continues the maxima that it has found. */
+/**
+ * The last level at which random points are drawn from the whole box, so the levels up to it are "in the box". Beyond
+ * it, a search only continues the maxima that it has found.
+ */
 export const BOX_LEVELS = 5;
 
 /** The ratio on one test case. */

@@ -178,8 +178,9 @@ export class SearchObjective {
   }
 
   /**
-   * A run that does not estimate its rounding errors is faster, but must be repeated with them if its ratio matters. So
-   * it is used only in scenarios where that is rare.
+   * Tests whether to try a "rough" run first, which is one without estimates of its rounding errors. It is faster, but
+   * must be repeated with them if it has an excess or a new largest ratio. So a scenario gets rough runs only as long
+   * as at most a tenth of them were repeated.
    */
   private isRoughFirst({ scenario }: LabeledTestCase): boolean {
     const { runs, repeated } = this.roughRuns.get(scenario) ?? { runs: 0, repeated: 0 };

@@ -80,7 +80,8 @@ export class Domains {
         line.kind === 'assign' &&
         line.target.variable === variable &&
         isQuery(line.value, 'project', 'linearMinimizer');
-      // Such a statement is dropped only if it is always true. One about a bare letter is a quantifier.
+      // A membership that is always true needs no test, such as `x_k ∈ ℝ^d`, or `x_k ∈ X` after a projection. `x ∈ X`
+      // without an index is a quantifier, and says nothing about the run.
       const isTrue = isStart ? isInSpace && isFirst : isInSpace || !index || rule.statements.some(isProjected);
       return isTrue
         ? undefined

@@ -365,8 +365,8 @@ function solutionOf(
   const functions = calls.flatMap(({ of }) => of ?? []);
   if (functions.length === 0 || functions.some(({ role }) => role !== 'operator')) return 'minimizer';
   const [kind, another] = new Set(functions.map(({ symbol }) => (symbol === 'T' ? 'fixed-point' : 'zero')));
-  // The values of a map are points, and those of an operator are directions. Only the right reading makes the method
-  // invariant under translation.
+  // `x+ = (x + T(x))/2` treats T(x) as a point, so x* is a fixed point. `x+ = x - eta*A(x)` treats A(x) as a direction,
+  // so x* is a zero. A method commutes with a shift of the origin only under the right one of these readings.
   const isStated = properties.some(({ name }) => name === kind);
   if (!isStated && (another || !rule!.isTranslationInvariant || (solutionKind(properties) ?? kind) !== kind))
     fail(

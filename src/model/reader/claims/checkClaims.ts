@@ -98,8 +98,11 @@ export function isOfLongRun(setting: Setting, of: Variable): boolean {
 }
 
 /**
- * A criterion for convergence is not tested near its threshold, where rounding decides. The plain claim `x -> x*` is
- * undecided if its hypotheses reach the threshold.
+ * Returns the condition under which a criterion such as `x -> x* <=> eta < 2/L` is tested. The iteration converges if
+ * its rate is below 1, and next to 1 rounding would decide that. So those test cases are left out.
+ *
+ * The plain claim `x -> x*` keeps the rates that are 1 up to rounding. Under `eta <= 2/L` it is then undecided, and
+ * does not pass.
  */
 function decidable(setting: Setting, { left, is, right }: ClaimParts): Expr | undefined {
   const isOfRate = [left, right].flatMap(variablesIn).some((variable) => isOfLongRun(setting, variable));

@@ -28,7 +28,8 @@ export function positiveByDefault(
   const signs = new Map([...narrowed, ...assumed]);
   const signedBy = (some: readonly Expr[]): string[] =>
     candidates.filter((symbol) => some.some((condition) => !leavesSignOpen(condition, symbol, signs)));
-  // Conditions on a single symbol come first, because it may be a negative factor of another one.
+  // Conditions on a single symbol come first. After `c < 0`, the condition `c*a <= 1` limits a from below, and not from
+  // above.
   const isOfOneSymbol = (condition: Expr): boolean =>
     candidates.filter((symbol) => usesSymbol(condition, symbol)).length === 1;
   const signed = [conditions.filter(isOfOneSymbol), conditions].map(signedBy).find(({ length }) => length > 0);
@@ -77,7 +78,10 @@ function degreeIn(expr: Expr, symbol: string): number {
   return Math.max(0, maxOf(degrees));
 }
 
-/** Such an inequality limits -a like a. The equation `T = 4/eps^2` means the positive root. */
+/**
+ * Tests whether a symbol occurs only as its square. An inequality such as `a^2 <= 1` then limits -a like a, while the
+ * equation `T = 4/eps^2` means the positive root.
+ */
 export function isOnlySquared(expr: Expr, symbol: string): boolean {
   if (isApply(expr, 'power') && isUseOf(expr.args[0], symbol) && isLiteral(expr.args[1], 2)) return true;
   return !isUseOf(expr, symbol) && expr.args.every((arg) => isOnlySquared(arg, symbol));

@@ -317,7 +317,10 @@ function expectOneAverages(reaches: readonly Reach[], counter: string): void {
     );
 }
 
-/** Tests for an expectation over two steps beside a term that depends on the first of them. */
+/**
+ * Tests for an expectation over two steps beside a term that depends on the first of them, as in `E[f(x_{k+2}) | F_k]
+ * <= f(x_{k+1})`. Its author must mean that x_{k+1} is known given F_k.
+ */
 const knowsNextStep = ({ inside, outside }: Reach): boolean => inside >= 2 && outside === 1;
 
 /** Some authors include the sample of step k in F_k, and others do not. The terms around the expectations must tell. */

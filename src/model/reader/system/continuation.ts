@@ -1,12 +1,18 @@
 /**
- * Selects the runs in which a recursive inequality has a solution. Next to `a_k >= 0`, its upper limit may be negative.
+ * Selects the runs in which a recursive inequality has a solution.
+ *
+ * With `a_k >= 0` and `a_{k+1} <= a_k - a_k^2`, the start a_0 = 2 would need 0 <= a_1 <= -2. No sequence satisfies the
+ * hypotheses then, so the claim says nothing about that run.
  */
 
 import { apply, HORIZON, literal, NOWHERE, reference, SCALAR } from '../../../language/ir/build.ts';
 import type { Expr, Variable } from '../../../language/ir/nodes.ts';
 import { plus } from '../../../language/ir/traverse.ts';
 
-/** A hypothesis for all k also restricts the terms of a run through the later ones, so these must exist too. */
+/**
+ * The hypotheses are about all k. A run that has no next term soon after its horizon is not the beginning of such a
+ * sequence, so this many further terms must exist too.
+ */
 const ITERATIONS_AFTER_HORIZON = 50;
 
 /**

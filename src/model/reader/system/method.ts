@@ -68,7 +68,8 @@ export function systemMeasure(program: SystemProgram, observed: Observed, notati
     ...start(view),
     rounding: systemRun(program, view).startRounding(derived.rounding, view),
   });
-  // The steps of a proof are often tight, and repeating their outcomes in high precision takes long.
+  // A claim with E_k[...] is usually one step of a proof, and often an equality. Without estimates of the rounding
+  // errors, many of its comparisons would have to be repeated in high precision. Other claims get them only on request.
   return program.history
     ? { ...measure, startWithRounding }
     : { ...measure, startWithRoundingOnRequest: startWithRounding };
